@@ -26,6 +26,7 @@ from ansible_collections.cloudpods.ha.plugins.plugin_utils.retire import Members
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.stateful_recovery import StatefulRecovery, Uncordon
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.verify import Verify
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.vip import Answer, Carrier, Promote
+from ansible_collections.cloudpods.ha.plugins.plugin_utils.volume_access import Grant, MakeKey, Reach, Room, Withdraw
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.volume_move import VolumeMove
 
 PHASES: t.Dict[str, t.Type[Phase]] = {
@@ -57,6 +58,11 @@ PHASES: t.Dict[str, t.Type[Phase]] = {
     "report": Report,
     "drill_report": DrillReport,
     "volume_move": VolumeMove,
+    "volume_room": Room,
+    "volume_key": MakeKey,
+    "volume_grant": Grant,
+    "volume_reach": Reach,
+    "volume_withdraw": Withdraw,
 }
 
 

@@ -12,7 +12,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaErro
 from ansible_collections.cloudpods.ha.plugins.module_utils._former import facts as former
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.plan import Phase
-from ansible_collections.cloudpods.ha.plugins.module_utils._plan import leaving, moves, phases
+from ansible_collections.cloudpods.ha.plugins.module_utils._plan import leaving, phases
 from ansible_collections.cloudpods.ha.plugins.module_utils._plan.composition import compose, host_reports
 from ansible_collections.cloudpods.ha.plugins.module_utils._plan.connection import connection
 from ansible_collections.cloudpods.ha.plugins.module_utils._plan.executor import api_source
@@ -59,14 +59,6 @@ def cut_short(answers: t.Sequence[Json], phase: str) -> str:
     return unreachable(answers, phase)
 
 
-def room_for_volumes(plan: Json, source: t.Sequence[Json], target: t.Sequence[Json]) -> str:
-    return moves.room(plan, source, target)
-
-
-def served_volumes(plan: Json) -> str:
-    return moves.rsyncd(plan)
-
-
 class FilterModule:
     """Planning, permission, proof and report."""
 
@@ -79,7 +71,5 @@ class FilterModule:
             "permit": permit,
             "failure": failure,
             "refusals": refusals,
-            "room_for_volumes": room_for_volumes,
-            "served_volumes": served_volumes,
             "cut_short": cut_short,
         }

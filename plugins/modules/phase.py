@@ -45,6 +45,11 @@ options:
       - report
       - drill_report
       - volume_move
+      - volume_room
+      - volume_key
+      - volume_grant
+      - volume_reach
+      - volume_withdraw
     required: true
   plan: {description: The plan., type: dict, default: {}}
   connection: {description: How the cluster is reached., type: dict, default: {}}

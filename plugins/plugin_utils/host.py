@@ -59,3 +59,7 @@ class HostAction(ActionBase):
         if "content" not in found:
             raise HaError("{0} can't be read: {1}".format(source, found.get("msg") or "no reason given"))
         return str(found["content"])
+
+    def login_output(self, script: str) -> str:
+        """The output of a shell script that the login user runs."""
+        return str(self._low_level_execute_command(script, sudoable=False)["stdout"])  # type: ignore[no-untyped-call]

@@ -33,6 +33,9 @@ class Host(t.Protocol):
     def content(self, source: str) -> str:
         """A file in Base64. Raises HaError."""
 
+    def login_output(self, script: str) -> str:
+        """The output of a shell script that the login user runs."""
+
 
 class ModuleFailed(HaError):
     """A module failed on the task's host. Its result becomes the task's."""

@@ -137,10 +137,10 @@ def units(plan: Json) -> t.List[Json]:
     return list(found.values())
 
 
-def room(plan: Json, source: t.Sequence[Json], target: t.Sequence[Json]) -> str:
-    """Why the volumes can't be copied to the replacement, by all refusals; empty if they can.
+def room(plan: Json, source: t.Sequence[Json], target: t.Sequence[Json]) -> t.List[Refusal]:
+    """Why the volumes can't be copied to the replacement; empty if they can.
 
-    `source` and `target` are what folder_info tells of the folders of each move that has to be copied, in the plan's order, on either machine.
+    `source` and `target` are the results of folder_info for the folders of each move that has to be copied, in the plan's order, on either machine.
     """
     found: t.List[Refusal] = []
     need: t.Dict[int, Json] = {}
@@ -167,7 +167,7 @@ def room(plan: Json, source: t.Sequence[Json], target: t.Sequence[Json]) -> str:
                     "Free some space, or mount a larger disk there.",
                 )
             )
-    return " ".join(map(str, found))
+    return found
 
 
 def rsyncd(plan: Json) -> str:

@@ -23,7 +23,7 @@
         backup: "{{ ha_backup }}"
         options:
           # Without a copy to make there is no connection, and may be no other machine.
-          source: "{{ __volume_move_source if __volume_move_open | length > 0 else {} }}"
+          source: "{{ __volume_move_granted.source if __volume_move_open | length > 0 else {} }}"
           timeout: "{{ volume_move_timeout }}"
           heal_timeout: "{{ volume_move_heal_timeout }}"
       delegate_to: "{{ ha_plan.replacement.host }}"

@@ -137,8 +137,8 @@ def test_room_and_foreign_data_are_found_before_anything_is_copied() -> None:
     made = to_json(planned(StandInCluster(lives=True)))
     here = [{"size": 100, "entries": 3, "device": 1, "free": 0}] * 4
     there = {"size": 0, "entries": 0, "device": 7, "free": 441}
-    assert moves.room(made, here, [there] * 4) == ""
-    assert "DISK_SPACE" in moves.room(made, here, [{**there, "free": 439}] * 4)
-    assert "REPLACEMENT_HAS_DATA" in moves.room(made, here, [there, there, {**there, "entries": 1}, there])
+    assert moves.room(made, here, [there] * 4) == []
+    assert [item.code for item in moves.room(made, here, [{**there, "free": 439}] * 4)] == ["DISK_SPACE"]
+    assert [item.code for item in moves.room(made, here, [there, there, {**there, "entries": 1}, there])] == ["REPLACEMENT_HAS_DATA"]
     made["moves"][2]["begun"] = True
-    assert moves.room(made, here, [there, there, {**there, "entries": 1}, there]) == ""
+    assert moves.room(made, here, [there, there, {**there, "entries": 1}, there]) == []
