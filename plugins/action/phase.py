@@ -22,6 +22,7 @@ from ansible_collections.cloudpods.ha.plugins.plugin_utils.node_removal import N
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.ocboot import OcbootConfiguration
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.phase import Phase
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.report import DrillReport, Report
+from ansible_collections.cloudpods.ha.plugins.plugin_utils.restore_quorum import RestorationAct
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.retire import Membership, Retire
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.stateful_recovery import StatefulRecovery, Uncordon
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.verify import Verify
@@ -63,6 +64,7 @@ PHASES: t.Dict[str, t.Type[Phase]] = {
     "volume_grant": Grant,
     "volume_reach": Reach,
     "volume_withdraw": Withdraw,
+    "restoration_act": RestorationAct,
 }
 
 

@@ -50,6 +50,7 @@ options:
       - volume_grant
       - volume_reach
       - volume_withdraw
+      - restoration_act
     required: true
   plan: {description: The plan., type: dict, default: {}}
   connection: {description: How the cluster is reached., type: dict, default: {}}

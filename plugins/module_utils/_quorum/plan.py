@@ -41,7 +41,7 @@ def others(survivors: t.Sequence[Survivor], wish: Wish) -> t.Tuple[Other, ...]:
     """Every other master, by the members that the newest data names, or the snapshot; of a restoration that goes on, by its journal."""
     going_on = unfinished(survivors)
     if going_on is not None:
-        return tuple(Other(item["name"], item["member_id"], tuple(item["addresses"])) for item in going_on.journal["others"])
+        return recorded_others(going_on.journal)
     best = chosen(survivors)
     members = best.data.members if best and best.data else wish.snapshot.members if wish.snapshot else ()
     provider = next((PROVIDERS[item.host.provider] for item in survivors if item.host.provider), None)
@@ -55,6 +55,11 @@ def others(survivors: t.Sequence[Survivor], wish: Wish) -> t.Tuple[Other, ...]:
             name = provider.node_of_member(member.name) if provider else member.name
             found.append(Other(name or ", ".join(addresses) or member.id, member.id, addresses))
     return tuple(sorted(found, key=lambda item: item.name))
+
+
+def recorded_others(journal: Json) -> t.Tuple[Other, ...]:
+    """The other masters that a journal names."""
+    return tuple(Other(item["name"], item["member_id"], tuple(item["addresses"])) for item in journal["others"])
 
 
 def to_probe(survivors: t.Sequence[Survivor], wish: Wish) -> t.List[str]:
@@ -160,7 +165,8 @@ def _steps(record: Json) -> t.Iterator[Step]:
                 yield Step("restore", f"stop the control plane of {name}, whose member belongs to the old cluster", known_as=(names.PARK, name))
         if act == names.CLOSE and record["vip"]:
             yield Step("restore", "see that {0} carries the VIP {1}, and the API answers there".format(host, record["vip"]), known_as=("vip", host))
-        if act not in done:
+        # The survivor's journal does not say whether its copy has reached the controller.
+        if act not in done or (act == names.COPY and names.RESET not in done):
             yield Step("restore", words[act], risk="final" if act == names.OPEN else "safe", known_as=(act, host))
 
 
@@ -261,10 +267,20 @@ def _silence(survivors: t.Sequence[Survivor], known: t.Sequence[Other], wish: Wi
             "restore_quorum_fenced names {0}; the other masters are {1}.".format(", ".join(strange), ", ".join(item.name for item in known) or "none"),
             "Correct the name.",
         )
+    yield from unsilenced([item for item in known if item.name not in wish.fenced], answers, closed)
+    elsewhere = [where for where in answers if _is_at(where, _vip_elsewhere(survivors))]
+    if elsewhere:
+        yield Refusal(
+            "MASTER_ANSWERS",
+            "The VIP answers at {0}, and no survivor carries it: another master is alive.".format(", ".join(sorted(elsewhere))),
+            "Find the machine that carries it, and power it off or add it to the group 'survivors'.",
+        )
+
+
+def unsilenced(known: t.Sequence[Other], answers: t.Collection[str], closed: t.Collection[str]) -> Refusals:
+    """Refuse each master that the probes do not prove silent."""
     for item in known:
         mine = [where for where in answers if _is_at(where, item.addresses)]
-        if item.name in wish.fenced:
-            continue
         if mine:
             yield Refusal(
                 "MASTER_ANSWERS",
@@ -278,13 +294,6 @@ def _silence(survivors: t.Sequence[Survivor], known: t.Sequence[Other], wish: Wi
                 "No address of the master {0} ({1}) could be probed, so it may still run.".format(item.name, ", ".join(item.addresses) or "none is known"),
                 f"Power it off for good, then set restore_quorum_fenced=[{item.name}].",
             )
-    elsewhere = [where for where in answers if _is_at(where, _vip_elsewhere(survivors))]
-    if elsewhere:
-        yield Refusal(
-            "MASTER_ANSWERS",
-            "The VIP answers at {0}, and no survivor carries it: another master is alive.".format(", ".join(sorted(elsewhere))),
-            "Find the machine that carries it, and power it off or add it to the group 'survivors'.",
-        )
 
 
 def _room(best: t.Optional[Survivor], wish: Wish) -> Refusals:

@@ -19,10 +19,6 @@
         fail_msg: "A survivor can't be reached any more. Nothing was changed."
         quiet: true
 
-    - name: "carry_out | Record that acts may have begun"
-      ansible.builtin.set_fact:
-        __restore_quorum_began: true
-
     - name: "carry_out | Carry out each act"
       ansible.builtin.include_tasks: act.yml
       loop: "{{ __restore_quorum_plan.steps }}"
@@ -36,7 +32,7 @@
 
     - name: "carry_out | Put back what was there"
       ansible.builtin.include_tasks: put_back.yml
-      when: __restore_quorum_began is defined
+      when: __restore_quorum_acted is defined
   always:
     - name: "carry_out | Release the lock"
       cloudpods.ha.quorum_lock:

@@ -52,10 +52,6 @@
     probes: "{{ __restore_quorum_probes.results | default([]) }}"
   register: __restore_quorum_planned
 
-- name: "plan | Keep the plan"
-  ansible.builtin.set_fact:
-    __restore_quorum_plan: "{{ __restore_quorum_planned.plan }}"
-
 - name: "plan | Show the plan"
   cloudpods.ha.show_text:
     lines: "{{ __restore_quorum_plan.text }}"
