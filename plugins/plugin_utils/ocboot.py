@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import pathlib
 import typing as t
 
+import jinja2
 import yaml
 from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError
 from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.client import KubeApi
@@ -17,6 +19,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure.inputs i
 from ansible_collections.cloudpods.ha.plugins.module_utils._serialize import to_json
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.phase import Phase
 
+_TEMPLATE = pathlib.Path(__file__).resolve().parents[2] / "roles/ocboot_config/templates/ocboot.yml.j2"
 _LISTS = {"cluster": "/apis/onecloud.yunion.io/v1alpha1/namespaces/onecloud/onecloudclusters", "nodes": NODES}
 _OBJECTS = {
     "kubeadm": "/api/v1/namespaces/kube-system/configmaps/kubeadm-config",
@@ -53,12 +56,19 @@ class OcbootConfiguration(Phase):
         if not made["ok"]:
             return {"failed": True, "msg": made["reason"], "refusals": made["refusals"]}
         if given["path"]:
-            written = [{"path": given["path"], "content": config.text(made["configuration"])}]
+            written = [{"path": given["path"], "content": rendered(made["configuration"])}]
             self.changed = self.do("host_files", hidden=True, files=written, folder_mode="0700")["changed"]
             place = "ocboot's configuration is {path} on {host}. It holds passwords, so only its owner can read it."
             for line in ["", place.format(**given), *made["warnings"], ""]:
                 self.show(line)
         return {"changed": self.changed, **{key: made[key] for key in ("environment", "primary", "warnings")}}
+
+
+def rendered(configuration: Json) -> str:
+    """Render ocboot's file. It is done in this process, so no password becomes a variable of Ansible, which would evaluate and log it."""
+    environment = jinja2.Environment(trim_blocks=True, undefined=jinja2.StrictUndefined)  # noqa: S701  YAML, whose values yaml_value quotes
+    environment.filters["yaml_value"] = config.yaml_value
+    return environment.from_string(_TEMPLATE.read_text(encoding="utf-8")).render(configuration=configuration)
 
 
 def objects(api: KubeApi) -> Json:

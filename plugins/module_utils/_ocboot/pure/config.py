@@ -55,16 +55,6 @@ def configuration(inputs: OcbootInputs) -> Outcome:
     return Outcome(True, configuration=made, environment=environment(inputs), primary=values.primary_of(inputs).name, warnings=warnings)
 
 
-def text(configuration: t.Mapping[str, t.Any]) -> str:
-    """ocboot's file with this configuration."""
-    lines = ["# Made from the live cluster. It holds passwords: keep it to root, and remove it after use."]
-    for group, values_of_group in configuration.items():
-        lines += ["", group + ":", *(f"  {key}: {yaml_value(value)}" for key, value in values_of_group.items() if key != "hosts")]
-        lines += ["  # The machines that join, or are counted.", "  hosts:"] if "hosts" in values_of_group else []
-        lines += [f"    - {yaml_value(host)}" for host in values_of_group.get("hosts", ())]
-    return "\n".join(lines) + "\n"
-
-
 def yaml_value(value: t.Any) -> str:
     """A value as YAML on one line, in ASCII only, since the default encoding of ocboot's Python is unknown.
 

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure import config
+from ansible_collections.cloudpods.ha.plugins.plugin_utils.ocboot import rendered
 from ansible_collections.cloudpods.ha.tests.unit.plugins.ocboot_answers import (
     K3S,
     KUBEADM,
@@ -103,7 +103,7 @@ def test_every_key_that_ocboot_would_fill_is_given(provider: str) -> None:
 @each_provider
 def test_the_rendered_file_is_the_mapping_and_is_ascii(provider: str) -> None:
     made = outcome(facts(provider))["configuration"]
-    text = config.text(made)
+    text = rendered(made)
     assert yaml.safe_load(text) == made
     assert text.isascii()
     golden = ROOT / "tests" / "unit" / "fixtures" / "ocboot" / (provider + "-rendered.txt")
@@ -120,7 +120,7 @@ def test_any_password_comes_through_the_file_as_it_was(password: str, provider: 
     found = facts(provider)
     found["cluster"]["spec"]["mysql"]["password"] = password
     found["options"]["onecloud_user_password"] = password[::-1]
-    primary = yaml.safe_load(config.text(outcome(found)["configuration"]))["primary_master_node"]
+    primary = yaml.safe_load(rendered(outcome(found)["configuration"]))["primary_master_node"]
     assert primary["db_password"] == password
     assert primary["onecloud_user_password"] == password[::-1]
 
@@ -170,7 +170,7 @@ def test_whatever_the_cluster_the_file_obeys_the_rules(found: Json) -> None:
     result = outcome(found)
     assert found == before
     assert result["refusals"] == []
-    made = yaml.safe_load(config.text(result["configuration"]))
+    made = yaml.safe_load(rendered(result["configuration"]))
     primary, masters = made["primary_master_node"], made["master_nodes"]
     listed = [host["hostname"] for host in masters["hosts"]]
     survivors = {machine["ip"] for machine in found["survivors"]}
