@@ -52,7 +52,7 @@ class OcbootConfiguration(Phase):
             raise HaError("Files of survivors that ocboot may overwrite could not be read: {0}".format(", ".join(dict.fromkeys(unread))))
         files = {item[item["ansible_loop_var"]]: item for item in given["files"]}
         where = {"provider": self.connection["provider"], "vip": self.connection["vip"], "lost": self.plan["lost"]}
-        made = configured(objects(self.connect()), files=files, **where, **asked)
+        made = configured(objects(self.connect()), files=files, lives=bool(self.plan.get("leaving")), **where, **asked)
         if not made["ok"]:
             return {"failed": True, "msg": made["reason"], "refusals": made["refusals"]}
         if given["path"]:

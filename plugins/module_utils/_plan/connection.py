@@ -9,7 +9,7 @@ import re
 from ansible_collections.cloudpods.ha.plugins.module_utils._distributions import ETCD_CLIENT_PORT, ETCD_PEER_PORT
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.cluster import Cluster
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
-from ansible_collections.cloudpods.ha.plugins.module_utils._plan.machines import url_hosts
+from ansible_collections.cloudpods.ha.plugins.module_utils._plan.machines import LEAVING, url_hosts
 from ansible_collections.cloudpods.ha.plugins.module_utils._serialize import to_json
 
 # By kubeadm, in most releases.
@@ -31,7 +31,7 @@ def connection(cluster: Cluster) -> Json:
         "peer_ports": sorted({ETCD_CLIENT_PORT, ETCD_PEER_PORT, *(host.api_port for host in cluster.hosts if host.role == "survivor")}),
         "survivors": [host.name for host in cluster.hosts if host.role == "survivor"],
         "replacements": [host.name for host in cluster.hosts if host.role == "replacement"],
-        "machines": [{"host": host.name, "name": host.hostname, "ip": host.node_ip} for host in cluster.hosts if host.role == "survivor"],
+        "machines": [{"host": host.name, "name": host.hostname, "ip": host.node_ip} for host in cluster.hosts if host.role in ("survivor", LEAVING)],
         "hosts": to_json(cluster.hosts),
         "cri_sockets": {node.name: node.annotations[_CRI_SOCKET] for node in cluster.nodes if _CRI_SOCKET in node.annotations},
     }

@@ -85,7 +85,7 @@ def arguments(found: Json) -> Json:
         for machine in found["survivors"]
     }
     names = ("provider", "lost", "replacement", "survivors", "vip", "options", "checkout")
-    return {"api": api, "files": files, **{name: found[name] for name in names}}
+    return {"api": api, "files": files, "lives": found.get("lives", False), **{name: found[name] for name in names}}
 
 
 def outcome(found: Json) -> Json:

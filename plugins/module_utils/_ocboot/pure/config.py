@@ -47,7 +47,7 @@ def configuration(inputs: OcbootInputs) -> Outcome:
     if not refusals:
         made = _made(inputs)
         # Whatever the source of a value, the lost node must not be in it.
-        refusals = tuple(refuse.refusals_of(made, inputs))
+        refusals = () if inputs.lives else tuple(refuse.refusals_of(made, inputs))
     if refusals:
         sentences = list(map(str, refusals))
         sentences.append("Nothing was changed." if inputs.options.only_look else "ocboot was not run.")
@@ -153,7 +153,7 @@ def _of_calico(inputs: OcbootInputs, primary: OcbootHost) -> Json:
         return {}
     method = str(inputs.calico.get("ip_autodetection_method") or "")
     if not method or any(address in method for address in inputs.lost_addresses):
-        method = f"can-reach={primary.ip}"
+        method = "can-reach=" + next(host.ip for host in (primary, *inputs.machines) if host.ip not in inputs.lost_addresses)
     # Releases before 4.0.4 read enable_ipip only, later ones prefer calico_backend.
     return {"calico_backend": backend, "enable_ipip": backend == "ipip", "ip_autodetection_method": method}
 

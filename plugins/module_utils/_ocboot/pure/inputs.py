@@ -30,6 +30,7 @@ def read(
     vip: str,
     options: Json,
     checkout: t.Optional[Json] = None,
+    lives: bool = False,
 ) -> OcbootInputs:
     """Read the arguments of the phase ocboot_configuration, which describes them.
 
@@ -63,6 +64,7 @@ def read(
             for machine, answer in zip(survivors, answers)
         ),
         vip=vip,
+        lives=lives,
         options=_options(options),
         keepalived_image=_keepalived_image(parse(texts.get("keepalived", ""), "the keepalived manifest")),
         operator_image=_operator_image(api.get("deployments") or []),

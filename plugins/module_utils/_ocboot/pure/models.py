@@ -77,6 +77,7 @@ class OcbootInputs(t.NamedTuple):
     name them. `nodes`: all Node objects. `survivors`: all live control-plane machines. `vip`: the virtual address.
     `checkout`: None when unknown. `k3s_token_known`: the cluster's token is ocboot's; None when it was not compared.
     `calico`: {backend: vxlan|bird, ipip: Always|Never|..., ip_autodetection_method}; {} when there is no Calico.
+    `lives`: the master `lost` leaves after the join, and is one of `survivors` until then.
     """
 
     provider: str
@@ -94,6 +95,7 @@ class OcbootInputs(t.NamedTuple):
     checkout: t.Optional[OcbootCheckout] = None
     k3s_token_known: t.Optional[bool] = None
     calico: t.Mapping[str, str] = {}
+    lives: bool = False
 
     @property
     def machines(self) -> t.Tuple[OcbootHost, ...]:

@@ -30,8 +30,8 @@ def primary_of(inputs: OcbootInputs) -> OcbootHost:
 
 
 def lost_node(inputs: OcbootInputs) -> t.Optional[OcbootNode]:
-    """The lost machine's Node, None when it is deleted."""
-    return next((node for node in inputs.nodes if node.name == inputs.lost), None)
+    """The lost machine's Node, None when it is deleted or the machine lives."""
+    return next((node for node in inputs.nodes if node.name == inputs.lost and not inputs.lives), None)
 
 
 def networks_of(inputs: OcbootInputs) -> t.Dict[str, str]:

@@ -30,7 +30,7 @@ def lost_values(made: t.Mapping[str, t.Any], inputs: OcbootInputs) -> t.Iterator
 
 
 def _lost(inputs: OcbootInputs) -> t.Iterator[Finding]:
-    for host in inputs.machines:
+    for host in (inputs.replacement,) if inputs.lives else inputs.machines:
         if host.name == inputs.lost or host.ip in inputs.lost_addresses:
             yield (f"{host.name} ({host.ip}) is the lost node.", "Remove it from the inventory; a replacement has its own name and address.")
 

@@ -193,3 +193,23 @@ def test_whatever_the_cluster_the_file_obeys_the_rules(found: Json) -> None:
     for network in (primary["pod_network_cidr"], primary["service_cidr"]):
         for ip in (primary["hostname"], found["vip"], *listed):
             assert ipaddress.ip_address(ip) not in ipaddress.ip_network(network)
+
+
+@each_provider
+@pytest.mark.parametrize("holds_vip", [True, False])
+def test_a_master_that_leaves_after_the_join_is_one_of_the_machines_and_no_lasting_value_names_it(provider: str, holds_vip: bool) -> None:
+    found = facts(provider)
+    old = {"host": "old", "name": found["lost"]["name"], "ip": found["lost"]["addresses"][0]}
+    holder = old if holds_vip else found["survivors"][0]
+    found.update(lives=True, survivors=[old, *found["survivors"]], nodes=[old, *found["nodes"]], holders=[holder["host"]])
+    if provider == K3S:
+        found["calico"]["ip_autodetection_method"] = "can-reach=" + old["ip"]
+    assert codes(found) == []
+    made = outcome(found)["configuration"]
+    primary = made["primary_master_node"]
+    assert primary["hostname"] == holder["ip"]
+    if provider == K3S:
+        # ocboot counts the control-plane nodes at its end.
+        listed = [primary["hostname"], *(host["hostname"] for host in made["master_nodes"]["hosts"])]
+        assert sorted(listed) == sorted(host["ip"] for host in (*found["survivors"], found["replacement"]))
+        assert primary["ip_autodetection_method"] == "can-reach=" + found["survivors"][1]["ip"]
