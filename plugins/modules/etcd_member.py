@@ -18,9 +18,11 @@ extends_documentation_fragment:
   - cloudpods.ha._etcd
 options:
   state:
-    description: Members can only be removed; the tool that joins a node adds members.
+    description:
+      - V(absent) removes the member. The tool that joins a node adds members.
+      - V(follower), with O(living), refuses as the removal would, and only moves the leadership away. The member can be stopped afterwards.
     type: str
-    choices: [absent]
+    choices: [absent, follower]
     required: true
   id:
     description: ID of the member, hexadecimal without prefix. A member that is not in the list is no change.
@@ -101,7 +103,7 @@ refusals:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.cloudpods.ha.plugins.module_utils._distributions import PROVIDERS
 from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError
-from ansible_collections.cloudpods.ha.plugins.module_utils._etcd.client import ETCD_ARGUMENTS, EtcdClient, remove_member
+from ansible_collections.cloudpods.ha.plugins.module_utils._etcd.client import ETCD_ARGUMENTS, EtcdClient, remove_member, step_down
 from ansible_collections.cloudpods.ha.plugins.module_utils._etcd.pure.parse import hex_id
 from ansible_collections.cloudpods.ha.plugins.module_utils._etcd.pure.quorum import MemberToRemove, describe
 from ansible_collections.cloudpods.ha.plugins.module_utils._former import hosts as former
@@ -114,7 +116,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **ETCD_ARGUMENTS,
-            "state": {"type": "str", "choices": ["absent"], "required": True},
+            "state": {"type": "str", "choices": ["absent", "follower"], "required": True},
             "id": {"type": "str", "required": True},
             "name": {"type": "str", "default": ""},
             "peer_urls": {"type": "list", "elements": "str", "default": []},
@@ -146,7 +148,7 @@ def main() -> None:
         check_mode=module.check_mode,
     )
     try:
-        removal = remove_member(client, target)
+        removal = (remove_member if module.params["state"] == "absent" else step_down)(client, target)
     except HaError as exc:
         module.fail_json(msg=str(exc))
     before = [describe(member) for member in removal.before.members]

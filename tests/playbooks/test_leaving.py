@@ -40,6 +40,7 @@ def test_a_master_that_lives_leaves_and_nothing_is_lost(world: rows.Bench) -> No
     assert leaving.without_data(made) == set()
     assert {phase for _claim, _node, phase in end["volumes"]} == {"Bound"}
     assert end["locks"] == []
+    assert next(item["act"] for item in made.state()["acts"] if item["act"] in ("move leader", "stop k3s", "remove member")) == "move leader"
     assert end["vip"] == ["master-2"]
     assert not [name for name in (LOST, SPARE) if (made.machine(name) / "root/.cloudpods-ha-volumes").exists()]
     assert "cloudpods" not in (made.machine(LOST) / "root/.ssh/authorized_keys").read_text(encoding="utf-8")

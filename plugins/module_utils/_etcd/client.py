@@ -89,12 +89,14 @@ class EtcdClient:
         if not self.check_mode:
             self._ask(("member", "remove", member_id), parse.header)
 
-    def lead_elsewhere(self, member: Member, voter_id: str) -> None:
-        """Hand the leadership over to another voter if this member has it, so that its removal costs no election."""
-        if not self.check_mode and self.status().leader == member.id:
+    def lead_elsewhere(self, member: Member, voter_id: str) -> bool:
+        """Hand the leadership over to another voter, so that the member's end costs no election. Returns whether the member was the leader."""
+        leads = self.status().leader == member.id
+        if leads and not self.check_mode:
             # Only the leader itself can do it. Without it the others elect one, which takes a second.
             with contextlib.suppress(CommandFailed):
                 self._output((*self._etcdctl(member.client_urls[0]), "move-leader", voter_id), "move-leader")
+        return leads
 
     def save_snapshot(self, path: str, *, timeout: int) -> None:
         """Save a snapshot to a path that etcdctl sees, within `timeout` seconds."""
@@ -191,6 +193,14 @@ class Removal(t.NamedTuple):
     before: Etcd
     after: Etcd
     refusals: t.Tuple[Refusal, ...] = ()
+
+
+def step_down(client: EtcdClient, target: MemberToRemove) -> Removal:
+    """Prepare a living member for its stop: prove that etcd can do without it, and move the leadership away from it."""
+    before = client.read()
+    verdict = removal(before, target)
+    members = () if verdict.refusals else [member for member in before.members if member.id == target.id]
+    return Removal(changed=any(client.lead_elsewhere(member, before.executor_id) for member in members), before=before, after=before, refusals=verdict.refusals)
 
 
 def remove_member(client: EtcdClient, target: MemberToRemove) -> Removal:

@@ -240,6 +240,11 @@ class Programs:
 
     # etcdctl
 
+    def _leader(self) -> int:
+        """The first member that lives, or the second once the leadership was moved."""
+        alive = [item["ID"] for item in self.cluster.members if self.cluster.alive(item)]
+        return int(alive[:2][-1] if any(item["act"] == "move leader" for item in self.cluster.acts) else alive[0])
+
     def _etcdutl(self, words: list[str], given: str) -> Answer:
         return self._etcdctl(words, given)
 
@@ -261,9 +266,11 @@ class Programs:
             alarms = [{"memberID": member["ID"], "alarm": 1}] if cluster.alarm else []
             return 0, json.dumps({"header": head, **({"alarms": alarms} if alarms else {})}), ""
         if command[:2] == ["endpoint", "status"]:
-            status = {"header": head, "version": "3.5.15", "dbSize": cluster.database, "leader": member["ID"]}
+            status = {"header": head, "version": "3.5.15", "dbSize": cluster.database, "leader": self._leader()}
             return 0, json.dumps([{"Endpoint": asked, "Status": status}]), ""
-        if command[0] == "get":
+        if command[0] == "move-leader" and member["ID"] == self._leader():
+            cluster.act(self.machine.name, "move leader", command[1])
+        if command[0] in ("get", "move-leader"):
             return 0, json.dumps({"header": head}), ""
         if command[:2] == ["member", "remove"]:
             if not cluster.remove_member(int(command[2], 16), self.machine.name):
