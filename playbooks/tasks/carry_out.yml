@@ -42,8 +42,26 @@
       ansible.builtin.set_fact:
         __replace_master_phase_open: ""
   rescue:
-    - name: "carry_out | Report where the run stopped"
-      ansible.builtin.include_tasks:
-        file: stop.yml
-        apply:
-          tags: [always]
+    - name: "carry_out | Record the reason"
+      ansible.builtin.set_fact:
+        __replace_master_failure: "{{ ansible_failed_result | cloudpods.ha.failure(ansible_failed_task.name) }}"
+        __replace_master_refusals: "{{ ansible_failed_result | cloudpods.ha.refusals }}"
+        __replace_master_phase_open: ""
+
+    - name: "carry_out | Write the report, and fail with the reason"
+      block:
+        # Another run's report is in the same folder.
+        - name: "carry_out | Write the report"
+          ansible.builtin.include_role:
+            name: cloudpods.ha.report
+            apply:
+              tags: [always]
+          when: __replace_master_lock is not defined or __replace_master_lock is not failed
+          vars:
+            report_failure: "{{ __replace_master_failure }}"
+            report_refusals: "{{ __replace_master_refusals }}"
+      always:
+        # Also if the report can't be written, as on a full disk.
+        - name: "carry_out | Fail with the reason"
+          ansible.builtin.fail:
+            msg: "{{ __replace_master_failure }}"

@@ -15,9 +15,10 @@ from ansible_collections.cloudpods.ha.plugins.plugin_utils.backup import Backup,
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.discovery import Etcdctl, ReadCluster, ReadMinios
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.etcd_cleanup import EtcdCleanup
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.host import HostAction
-from ansible_collections.cloudpods.ha.plugins.plugin_utils.join import Admission, ByHand, Keepalived, Parity, Reset
+from ansible_collections.cloudpods.ha.plugins.plugin_utils.join import Admission, ByHand, Credentials, Keepalived, Parity, Reset
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.join_program import Fetch, K3s, Kubeadm
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.join_wait import JoinWait
+from ansible_collections.cloudpods.ha.plugins.plugin_utils.journal import Journal
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.node_removal import NodeRemoval
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.ocboot import OcbootConfiguration
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.phase import Phase
@@ -65,6 +66,8 @@ PHASES: t.Dict[str, t.Type[Phase]] = {
     "volume_reach": Reach,
     "volume_withdraw": Withdraw,
     "restoration_act": RestorationAct,
+    "journal": Journal,
+    "credentials": Credentials,
 }
 
 

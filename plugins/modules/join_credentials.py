@@ -72,30 +72,9 @@ made:
 import typing as t
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError, ObjectChanged
-from ansible_collections.cloudpods.ha.plugins.module_utils._join.pure import credentials as rules
-from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.client import KUBECONFIG_ARGUMENT, KubeApi, connect
-from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
-
-
-def read(api: KubeApi) -> t.List[rules.Credential]:
-    """Every bootstrap token, and the uploaded certificates. Raises HaError."""
-    found = api.items(rules.SECRETS, fieldSelector=f"type={rules.TOKEN_TYPE}")
-    certificates = api.get(f"{rules.SECRETS}/{rules.CERTIFICATES}")
-    return [rules.parse(item) for item in (*found, *([certificates] if certificates else []))]
-
-
-def revoke(api: KubeApi, credentials: t.Iterable[rules.Credential]) -> t.List[rules.Credential]:
-    """Delete Secrets by UID and version, and return those that were still there."""
-    gone = []
-    for item in credentials:
-        try:
-            if api.delete(f"{rules.SECRETS}/{item.name}", uid=item.uid, version=item.version):
-                gone.append(item)
-        except ObjectChanged:
-            # Somebody else's by now.
-            continue
-    return gone
+from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError
+from ansible_collections.cloudpods.ha.plugins.module_utils._join.credentials import of_join
+from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.client import KUBECONFIG_ARGUMENT, connect
 
 
 def main() -> t.NoReturn:
@@ -114,18 +93,10 @@ def main() -> t.NoReturn:
     params = module.params
     try:
         api = connect(params["kubeconfig"], check_mode=module.check_mode)
-        found = read(api)
-        made = rules.made_for(found, params["description"], before=params["before"], made=params["made"])
-        if params["state"] == "absent":
-            found = [item for item in found if item not in made]
-            made = revoke(api, [*made, *(rules.Credential(name=item["name"], uid=item["uid"], version="") for item in params["secrets"])])
+        result = of_join(api, revokes=params["state"] == "absent", **{key: params[key] for key in ("description", "before", "made", "secrets")})
     except HaError as exc:
         module.fail_json(msg=str(exc))
-    module.exit_json(changed=params["state"] == "absent" and bool(made), all=_public(found), made=_public(made))
-
-
-def _public(credentials: t.Iterable[rules.Credential]) -> t.List[Json]:
-    return [{"name": item.name, "uid": item.uid, "version": item.version} for item in credentials]
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

@@ -51,6 +51,8 @@ options:
       - volume_reach
       - volume_withdraw
       - restoration_act
+      - journal
+      - credentials
     required: true
   plan: {description: The plan., type: dict, default: {}}
   connection: {description: How the cluster is reached., type: dict, default: {}}

@@ -6,12 +6,15 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import functools
 import typing as t
 
+from ansible.errors import AnsibleConnectionFailure
 from ansible_collections.cloudpods.ha.plugins.module_utils._distributions import K3S, K3S_STATE, KUBEADM
 from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError, several
 from ansible_collections.cloudpods.ha.plugins.module_utils._join import admission
+from ansible_collections.cloudpods.ha.plugins.module_utils._join.credentials import of_join
 from ansible_collections.cloudpods.ha.plugins.module_utils._join.pure.cluster_status import with_endpoint
 from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.client import connect
 from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.cluster import NODES, nodes_and_time
@@ -44,6 +47,26 @@ class Admission(Phase):
             "node_secret": admission.node_secret(api, provider, names["replacement"]),
             "protects_kernel": admission.protects_kernel(api, provider, version),
         }
+
+
+class Credentials(Phase):
+    """Finds the Secrets of a join, as the module join_credentials. With a `file` it revokes them, and removes that file from the task's host."""
+
+    OPTIONS: t.ClassVar[Json] = {
+        "description": {"type": "str", "required": True},
+        "recorded": {"type": "dict", "required": True},
+        "file": {"type": "path", "default": ""},
+    }
+
+    def carry_out(self) -> Json:
+        file, known = self.options["file"], {key: self.options["recorded"].get(key) or [] for key in ("before", "made")}
+        found = of_join(self.connect(), description=self.options["description"], revokes=bool(file), **known)
+        if file:
+            # The file is useless without the credentials, so an unreachable host may keep it.
+            with contextlib.suppress(AnsibleConnectionFailure):
+                self.do("ansible.builtin.file", path=file, state="absent")
+        # What a run makes and revokes is no change.
+        return {**found, "changed": False}
 
 
 class Reset(JoinWait):

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Write the journal of {{ ha_plan.lost.name }}
-  cloudpods.ha.journal:
-    kubeconfig: "{{ ha_connection.kubeconfig }}"
-    lost: "{{ ha_plan.lost.name }}"
-    state: "{{ journal_result | default(ha_journal, true) | combine(journal_entry, recursive=true) }}"
+  cloudpods.ha.phase:
+    name: journal
+    connection: {kubeconfig: "{{ ha_connection.kubeconfig }}"}
+    options:
+      lost: "{{ ha_plan.lost.name }}"
+      state: "{{ journal_result | default(ha_journal, true) | combine(journal_entry, recursive=true) }}"
   register: __journal_written
 
 - name: Publish the journal

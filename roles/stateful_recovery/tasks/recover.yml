@@ -29,6 +29,18 @@
     stateful_recovery_result: "{{ __stateful_recovery_run.result }}"
   when: __stateful_recovery_run.result | length > 0
 
-- name: recover | Run the next hook, and go on
-  ansible.builtin.include_tasks: hook.yml
+# In the order of its claim, while the other nodes are cordoned.
+- name: recover | Run the operator's tasks
+  ansible.builtin.include_tasks: "{{ __stateful_recovery_run.hook.tasks }}"
+  vars:
+    stateful_recovery_claim: "{{ __stateful_recovery_run.hook }}"
+    stateful_recovery_kubeconfig: "{{ ha_connection.kubeconfig }}"
+    stateful_recovery_lost: "{{ ha_plan.lost }}"
+    stateful_recovery_replacement: "{{ ha_plan.replacement.name }}"
+  when: __stateful_recovery_run.hook | length > 0
+
+- name: recover | Go on with the claims
+  ansible.builtin.include_tasks: recover.yml
+  vars:
+    __stateful_recovery_progress: "{{ __stateful_recovery_run.progress }}"
   when: __stateful_recovery_run.hook | length > 0

@@ -4,9 +4,12 @@
   ansible.builtin.include_tasks: credentials.yml
 
 - name: "kubeadm | join | Read which Secrets were made"
-  cloudpods.ha.join_credentials:
-    description: "{{ __join_description }}"
-    before: "{{ journal_result.credentials.before }}"
+  cloudpods.ha.phase:
+    name: credentials
+    connection: "{{ ha_connection }}"
+    options:
+      description: "{{ __join_description }}"
+      recorded: "{{ journal_result.credentials }}"
   register: __join_made
 
 - name: "kubeadm | join | Record in the journal which Secrets were made"
