@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A K3s server that lives is replaced, while a client writes and reads once a second.
+# The three servers of a K3s cluster, which all live, are replaced one after the other, while a client writes and reads once a second.
 prerun: false
 dependency:
   name: galaxy

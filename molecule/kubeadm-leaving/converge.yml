@@ -18,12 +18,18 @@
     workers: [worker-1]
     databases_expected: [default-influxdb, default-victoria-metrics]
 
-- name: Converge | Replace master-2 by the reinstalled master-1
+- name: Converge | Replace master-2 by the reinstalled master-1, which a stand-in for ocboot joins
   ansible.builtin.import_playbook: ../shared/leave.yml
   vars:
     leaving: master-2
     replacement: master-1
     masters: [master-2, master-3, master-4]
+    options: [-e, "{{ by_ocboot | to_json }}"]
+    by_ocboot:
+      replace_master_join_method: ocboot
+      replace_master_ocboot_user_password: of-the-web-user
+      replace_master_ocboot_checkout: "{{ state }}/ocboot-recording-standin"
+      replace_master_ocboot_environment: {STANDIN_MODE: success, STANDIN_JOIN: "{{ playbook_dir }}/../ocboot/join master-3 master-1"}
 
 - name: Converge | Replace master-3 by the reinstalled master-2
   ansible.builtin.import_playbook: ../shared/leave.yml

@@ -21,3 +21,10 @@
       ansible.builtin.command:
         argv: ["{{ bed }}", inventory, --lost, master-1, --survivors, master-1, master-2, master-3]
       changed_when: true
+
+    - name: Create a checkout of the stand-in for ocboot
+      ansible.builtin.command:
+        argv: ["{{ bed | dirname }}/ocboot-recording-standin", lay, "{{ state }}/ocboot-recording-standin", kubeadm]
+      changed_when: true
+      vars:
+        state: "{{ lookup('ansible.builtin.env', 'CLOUDPODS_HA_BED_STATE') | default('/var/lib/cloudpods-ha-bed', true) }}"

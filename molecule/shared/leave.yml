@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Replaces a master that lives, by the playbook as a user runs it; then checks that a second run changes nothing. `leaving` and `replacement` are names of
-# hosts, `masters` all masters before.
+# hosts, `masters` all masters before, `options` further arguments of the command.
 - name: Leave | Replace a master that lives
   hosts: localhost
   gather_facts: false
@@ -28,9 +28,15 @@
 
     - name: Replace the master
       ansible.builtin.command:
-        argv: "{{ replace }}"
+        argv: "{{ replace + options | default([]) }}"
+      environment:
+        ANSIBLE_STDOUT_CALLBACK: cloudpods.ha.progress
       register: replaced
       changed_when: true
+
+    - name: Show the run, which took {{ replaced.delta }}
+      ansible.builtin.debug:
+        var: replaced.stdout_lines
 
     - name: Assert that it says so
       ansible.builtin.assert:

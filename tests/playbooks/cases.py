@@ -44,8 +44,6 @@ FAULTS = ["500", "503", "429", "410", "html", "empty", "cut", "deep", "list", "i
 # Who looks once more whether the lost machine is silent, and the tasks before which it is not too late.
 LOOKING = ("etcd_cleanup", "node_removal")
 LOOKS = ("Assert that the plan and a proven backup permit", "Remove the ")
-# The task in which one process moves all volumes.
-MOVING = "Move the volumes, one pod after the other"
 CHANGES = ["node_ready", "node_replaced", "claim_recreated", "scaled_down", "cordoned"]
 
 
@@ -106,12 +104,26 @@ def states(trace: Done) -> list[tuple[int, int, str]]:
     return found
 
 
+def moments(trace: Done) -> dict[str, str]:
+    """Every state that a killed run can leave, once: after each task, and inside one after each write to the API, module and act of a program.
+
+    The names of their snapshots, by a description.
+    """
+    answers = [json.loads(item["answer"]) for item in trace.tasks if item.get("asked", {}).get("do") == "snapshot"]
+    found: dict[str, tuple[str, str]] = {}
+    for answer, result in zip(answers, (item for item in trace.tasks if "number" in item), strict=True):
+        task = f"result {result['number']}, {result['task'].rpartition(' : ')[2]}"
+        for number, moment in enumerate(answer["moments"], 1):
+            found.setdefault(moment["digest"], (f"in {task}, after act {number}, {moment['what']}", moment["name"]))
+        found.setdefault(answer["digest"], (f"after {task}", str(result["number"])))
+    return dict(found.values())
+
+
 def of_kills(provider: str, trace: Done, seed: int) -> Iterator[Case]:
     """Killed together with its guards in every state of the world; without them, and twice, at sampled results."""
     between = states(trace)
-    for first, last, task in between:
-        name = f"after results {first} to {last}, from {task}"
-        yield Case("kills", provider, name, {"from": first})
+    for name, snapshot in moments(trace).items():
+        yield Case("kills", provider, name, {"from": snapshot})
     chance = random.Random(seed)
     count = between[-1][1]
     for number in sorted(chance.sample(range(1, count + 1), 40)):
@@ -122,20 +134,9 @@ def of_kills(provider: str, trace: Done, seed: int) -> Iterator[Case]:
 
 
 def of_leaving(provider: str, trace: Done) -> Iterator[Case]:
-    """A run that replaces a living master, killed in every state of the world, and while a volume moves; then the next one finds that master alive, or dead."""
-    moments = [({"from": first}, f"after results {first} to {last}, from {task}") for first, last, task in states(trace)]
-    moments += [
-        (while_moving(trace, kind), f"when a {kind} was deleted for a volume that moves") for kind in ("Pod", "PersistentVolumeClaim", "PersistentVolume")
-    ]
-    for (given, name), dead in itertools.product(moments, (False, True)):
-        yield Case("leaving", provider, name + (", and the machine died" if dead else ""), {**given, "dead": dead})
-
-
-def while_moving(trace: Done, kind: str) -> Json:
-    """Killed when an object of that kind was deleted for a volume that moves; what a case needs."""
-    results = [item for item in trace.tasks if "number" in item]
-    before = next(item["number"] for item in results if item["task"].endswith(" : " + MOVING)) - 1
-    return {"from": before, "at": f"{MOVING}:kill:{kind}"}
+    """A run that replaces a living master, killed in every state of the world; then the next one finds that master alive, or dead."""
+    for (name, snapshot), dead in itertools.product(moments(trace).items(), (False, True)):
+        yield Case("leaving", provider, name + (", and the machine died" if dead else ""), {"from": snapshot, "dead": dead})
 
 
 def of_cuts(provider: str, connections: list[str], requests: int) -> Iterator[Case]:

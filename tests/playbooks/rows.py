@@ -253,10 +253,7 @@ def _kills(case: Case, known: Reference, made: Replacing, verdict: Verdict) -> N
 
 
 def _leaving(case: Case, known: Reference, made: Replacing, verdict: Verdict) -> None:
-    """Killed where the snapshot is, or `at` a moment after that. The next run finds the machine that leaves as it was, or `dead`: then it replaces a lost
-    master."""
-    if "at" in case.given:
-        made.play(at=case.given["at"])
+    """Killed where the snapshot is. The next run finds the machine that leaves as it was, or `dead`: then it replaces a lost master."""
     before = set(leaving.volumes(made, LOST, "Bound", "Released")) | set(leaving.volumes(made, SPARE, "Bound", "Available"))
     may_be_empty: set[str] = set()
     if case.given["dead"]:

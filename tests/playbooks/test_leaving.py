@@ -9,6 +9,7 @@ The copy is a stand-in too: it asks for the key, the line that lets it in and wh
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -48,20 +49,20 @@ def test_a_master_that_lives_leaves_and_nothing_is_lost(world: rows.Bench) -> No
     assert (again.code, again.changed) == (0, 0), again.output[-8000:]
 
 
-def attempted(world: rows.Bench, given: Json) -> rows.Verdict:
-    return rows.attempt(cases.Case("leaving", world.provider, str(given), given), world)
+def attempted(world: rows.Bench, moment: str, *, dead: bool) -> rows.Verdict:
+    """Kill the run at the first moment whose description matches."""
+    found = cases.of_leaving(world.provider, world.known().trace)
+    return rows.attempt(next(case for case in found if re.search(moment, case.name) and case.given["dead"] is dead), world)
 
 
 @pytest.mark.parametrize("world", cases.PROVIDERS if ALL else ["kubeadm"], indirect=True)
 def test_a_machine_that_dies_while_its_volumes_move_is_replaced_as_a_lost_one_and_copies_are_used(world: rows.Bench) -> None:
-    given = cases.while_moving(world.known().trace, "PersistentVolumeClaim")
-    assert attempted(world, {**given, "dead": True}) == rows.Verdict()
+    assert attempted(world, "DELETE .*/persistentvolumeclaims/", dead=True) == rows.Verdict()
 
 
 @pytest.mark.parametrize("world", cases.PROVIDERS if ALL else ["k3s"], indirect=True)
 def test_after_a_run_that_was_killed_while_volumes_move_the_next_one_lets_the_machine_leave(world: rows.Bench) -> None:
-    given = cases.while_moving(world.known().trace, "PersistentVolumeClaim")
-    assert attempted(world, {**given, "dead": False}) == rows.Verdict()
+    assert attempted(world, "DELETE .*/persistentvolumeclaims/", dead=False) == rows.Verdict()
 
 
 def test_a_replacement_that_can_not_copy_is_refused_before_it_joins(world: rows.Bench) -> None:

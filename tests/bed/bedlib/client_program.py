@@ -11,6 +11,7 @@ from pathlib import Path
 
 KINDS = ("api", "minio", "database")
 PATIENCE = 3
+STARTED = "started"
 
 
 def database(job, path, body=None):
@@ -36,11 +37,15 @@ def once(job, kind, number):
             raise OSError("other bytes")
     else:
         database(job, "/api/v1/import/prometheus", f'client_row{{number="{number}"}} {number}\n'.encode())
+        # A new row becomes visible seconds later, so only the final check compares.
+        database(job, "/api/v1/export?match[]=" + urllib.parse.quote(f'client_row{{number="{number}"}}'))
 
 
 def loop(job, kind):
-    with open(kind + ".log", "a", encoding="utf-8") as log:
-        number = 0
+    with open(kind + ".log", "a+", encoding="utf-8") as log:
+        log.seek(0)
+        number = len(log.readlines())
+        log.write(f"{time.time():.2f} {time.time():.2f} - {STARTED}\n")
         while True:
             number, begun = number + 1, time.time()
             try:
@@ -59,14 +64,17 @@ def check_all(job):
     for kind in KINDS:
         lines = [line.split(" ", 3) for line in Path(kind + ".log").read_text(encoding="utf-8").splitlines()]
         good = [(float(line[0]), float(line[1]), line[2]) for line in lines if line[3] == "ok"]
-        gaps = [after[1] - before[1] for before, after in itertools.pairwise(good)]
+        # The time between two clients does not count; a silence that lasts until the end does.
+        marks = [line for line in lines if line[3] in ("ok", STARTED) or line is lines[-1]]
+        gaps = [float(after[1]) - float(before[1]) for before, after in itertools.pairwise(marks) if after[3] != STARTED]
+        lines = [line for line in lines if line[3] != STARTED]
         lost = []
         if kind == "minio":
             lost = [item[2] for item in good if request(job, job["address"]["minio"], "GET", f"/client/{item[2]}")[1] != content(item[2], 20000)]
         if kind == "database":
             rows = database(job, "/api/v1/export?match[]=" + urllib.parse.quote("client_row")).decode().splitlines()
-            there = {json.loads(row)["metric"]["number"] for row in rows}
-            lost = [item[2] for item in good if item[2] not in there]
+            there = {row["metric"]["number"]: set(row["values"]) for row in map(json.loads, rows)}
+            lost = [item[2] for item in good if there.get(item[2]) != {int(item[2])}]
         errors = sorted({line[3] for line in lines if line[3] != "ok"})[:3]
         found[kind] = {"asked": len(lines), "answered": len(good), "longest_gap": round(max(gaps, default=0), 1), "lost": lost[:20], "errors": errors}
     return found

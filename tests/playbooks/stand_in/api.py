@@ -44,6 +44,8 @@ class Api:
         self.faults = 0
         # What happens once, after a request: by its verb and path.
         self.after: dict[str, Callable[[], None]] = {}
+        # Called after each write but a lock's renewal, before its answer is sent.
+        self.written: Callable[[str], None] = lambda _what: None
         self._lock = threading.Lock()
 
     def wrong(self) -> str:
@@ -108,6 +110,8 @@ class Api:
                     self._status(exc.status, exc.reason, exc.text)
                 else:
                     api.after.pop(f"{self.command} {url.path}", lambda: None)()
+                    if self.command != "GET" and not (self.command == "PUT" and "/leases/" in url.path):
+                        api.written(f"{self.command} {url.path}")
                     self._send(201 if self.command == "POST" else 200, json.dumps(found).encode())
 
             def _fail(self, fault: str) -> None:

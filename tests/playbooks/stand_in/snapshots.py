@@ -28,6 +28,7 @@ Json = dict[str, Any]
 TOPS = ("etc", "var", "opt", "root", "run", "tmp", "programs")
 # Ansible's own: differs from run to run, and is of no use to the next.
 _PASSING = re.compile(r"(^|/)(\.ansible|ansible-local-[^/]*|k8srcp-[^/]*)(/|$)")
+_RANDOM = re.compile(r"[0-9a-f]{8}[-0-9a-f]*|(?<=bootstrap-token-).*")
 _TIMES = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[.0-9]*Z")
 
 
@@ -62,6 +63,20 @@ class Snapshots:
         self.taken: dict[str, Snapshot] = {}
         self._last: dict[str, Tree] = {}
         self._own = _processes()
+        self._moments: list[Json] | None = None
+
+    def moment(self, what: str) -> None:
+        """Keep the world right after an act inside a task, while moments are collected."""
+        with self.world.cluster.store.lock:
+            if self._moments is not None:
+                name = f"moment {len(self.taken)}"
+                self._moments.append({"name": name, "what": _RANDOM.sub("*", what), "digest": self.take(name)})
+
+    def collect(self, *, go_on: bool) -> list[Json]:
+        """The moments since the last call."""
+        with self.world.cluster.store.lock:
+            found, self._moments = self._moments or [], [] if go_on else None
+        return found
 
     def settle(self) -> None:
         """Whatever runs now belongs to the world, and is never killed."""
@@ -233,6 +248,9 @@ def _digest(state: Json, trees: dict[str, Tree]) -> str:
 
     def plain(item: Json) -> Json:
         meta = {key: value for key, value in item["metadata"].items() if key != "resourceVersion"}
+        if item["kind"] == "ConfigMap" and meta["name"].startswith("cloudpods-ha-"):
+            # Only the report reads the times of the phases.
+            return {**json.loads(item["data"]["state"]), "phases": None}
         return {**item, "metadata": meta}
 
     objects = [plain(item) for _key, item in sorted(state["objects"].items())]
@@ -240,7 +258,7 @@ def _digest(state: Json, trees: dict[str, Tree]) -> str:
     made.update(_TIMES.sub("", text).encode())
     for name, tree in sorted(trees.items()):
         for path, entry in sorted(tree.items()):
-            if stat.S_ISDIR(entry.mode):
+            if stat.S_ISDIR(entry.mode) or "_payload_" in path:
                 continue
             made.update(repr((name, path, entry.mode)).encode())
             made.update(hashlib.sha256(entry.content).digest())

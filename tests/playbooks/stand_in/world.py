@@ -73,6 +73,7 @@ class World:
         self.controllers.make_folders()
         self.controllers.round()
         self.snapshots = Snapshots(self)
+        self.api.written = self.snapshots.moment
 
     def _shape(self, shape: Json) -> None:
         """What is wrong from the start, beside the lost machine: lost_on, down, dirty, alarm, learner; restoring: see restoring.py."""
@@ -173,8 +174,11 @@ class World:
         def answer(connection: socket.socket) -> None:
             with connection:
                 words = marshal.loads(b"".join(iter(lambda: connection.recv(65536), b"")))
+                acts = len(self.cluster.acts)
                 try:
                     found = programs.run(words[:-1], words[-1])
+                    if self.cluster.acts[acts:]:
+                        self.snapshots.moment(f"{self.cluster.acts[-1]['act']} on {name}")
                 except Exception:  # noqa: BLE001  whatever happens, the program ends and the reason is seen
                     found = (70, "", "stand-in: " + traceback.format_exc())
                     self.cluster.unsafe.append(f"the stand-in failed: {words}: {traceback.format_exc()}")
@@ -184,7 +188,7 @@ class World:
 
     # Control.
 
-    def control(self, asked: Json) -> Json:
+    def control(self, asked: Json) -> Json:  # noqa: C901  one branch for each request
         """Carry out a request of the tests."""
         what, cluster = asked["do"], self.cluster
         if what == "state":
@@ -208,7 +212,9 @@ class World:
         elif what == "settle":
             self.snapshots.settle()
         elif what == "snapshot":
-            return {"digest": self.snapshots.take(asked["name"])}
+            return {"digest": self.snapshots.take(asked["name"]), "moments": self.snapshots.collect(go_on=asked.get("moments", False))}
+        elif what == "moment":
+            self.snapshots.moment(asked["what"])
         elif what == "restore":
             self.snapshots.restore(asked["name"])
         elif what == "lose":

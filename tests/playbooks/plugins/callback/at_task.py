@@ -105,7 +105,7 @@ class CallbackModule(CallbackBase):
         body = result.result if hasattr(result, "result") else result._result
         self._write({"number": self._number, "task": task.get_name(), "action": task.action, "state": state, "changed": bool(body.get("changed"))})
         if self._when == "snapshots":
-            self._ask({"do": "snapshot", "name": str(self._number)})
+            self._ask({"do": "snapshot", "name": str(self._number), "moments": True})
         begun = self._what == "killed" and task.get_name().rpartition(" : ")[2].startswith(self._when)
         if begun or (self._what == "kill" and self._when == str(self._number)):
             os.kill(os.getpid(), signal.SIGKILL)

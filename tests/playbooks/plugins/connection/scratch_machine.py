@@ -4,9 +4,11 @@
 from __future__ import annotations
 
 import fcntl
+import json
 import os
 import shlex
 import shutil
+import socket
 import typing as t
 
 from ansible.errors import AnsibleConnectionFailure
@@ -62,7 +64,15 @@ class Connection(LocalConnection):
     def exec_command(self, cmd: str, in_data: t.Any = None, sudoable: bool = True) -> t.Any:  # noqa: ARG002
         argv = ["nsenter", "-t", self._holder(), "-m", "-n", "-u", "-r", "-w", "env", "-i", "PATH=" + PATH]
         shell = [*argv, "HOME=/root", "LANG=C.UTF-8", "/bin/sh", "-c", cmd]
-        return super().exec_command(shlex.join(shell), in_data=in_data, sudoable=False)
+        done = super().exec_command(shlex.join(shell), in_data=in_data, sudoable=False)
+        if in_data and os.environ.get("STAND_IN_AT") == "snapshots":
+            # One task may run many modules, and a run can be killed after each.
+            with socket.socket(socket.AF_UNIX) as world:
+                world.connect(os.environ["STAND_IN_CONTROL"])
+                world.sendall(json.dumps({"do": "moment", "what": "a module on " + os.path.basename(self.get_option("machine"))}).encode())
+                world.shutdown(socket.SHUT_WR)
+                world.recv(65536)
+        return done
 
     def _inside(self, path: str) -> str:
         return "/proc/{0}/root/{1}".format(self._holder(), path.lstrip("/"))
