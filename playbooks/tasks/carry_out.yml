@@ -61,7 +61,7 @@
             report_failure: "{{ __replace_master_failure }}"
             report_refusals: "{{ __replace_master_refusals }}"
       always:
-        # Also if the report can't be written, as on a full disk.
+        # The reason is shown even if the report can't be written, as on a full disk.
         - name: "carry_out | Fail with the reason"
           ansible.builtin.fail:
             msg: "{{ __replace_master_failure }}"

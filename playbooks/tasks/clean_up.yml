@@ -19,7 +19,7 @@
       ansible.builtin.include_tasks: cut.yml
       when: __replace_master_cut | length > 0
   always:
-    # Also the lock of a run that was killed after its last act: a plan with nothing to do never asks for the lock.
+    # This covers the lock of a run that was killed after its last act: a plan with nothing to do never asks for the lock.
     - name: "clean_up | Release the lock"
       cloudpods.ha.cluster_lock:
         kubeconfig: "{{ ha_connection.kubeconfig }}"

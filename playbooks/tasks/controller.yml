@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Not as root where group_vars say so for all hosts. Null leaves the choice to the keyword `become`: false here, else what a hook or a later play says.
+# group_vars may set ansible_become for all hosts. Null leaves the choice to the keyword `become` of each play and hook.
 - name: "controller | Act on the controller as the user that runs Ansible"
   ansible.builtin.set_fact:
     ansible_become:

@@ -72,7 +72,8 @@ class ActionModule(ActionBase):
         ]
         if not lacks:
             return {"changed": False, "missing": []}
-        msg = "The controller lacks {0}. Install them (README.md, Requirements), or run from the image, which has everything. Nothing was changed.".format(
-            "; ".join(lacks)
+        msg = (
+            f"The controller lacks {'; '.join(lacks)}. Install them (README.md, Requirements), or run from the image, which has everything. Nothing was "
+            "changed."
         )
         return {"failed": True, "changed": False, "msg": msg, "missing": lacks}

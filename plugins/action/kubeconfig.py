@@ -77,7 +77,7 @@ def keep(given: t.Mapping[str, t.Any], *, run: int) -> t.Dict[str, t.Any]:
 
 def folder_of(parent: t.Union[str, pathlib.Path], run: int) -> pathlib.Path:
     """The folder of a run, unique even if process numbers repeat."""
-    return pathlib.Path(parent) / (_FOLDER + "{0}-{1}".format(run, identity(run).rpartition("/")[2] or "0"))
+    return pathlib.Path(parent) / (_FOLDER + f"{run}-{identity(run).rpartition('/')[2] or '0'}")
 
 
 def _remove_later(folder: pathlib.Path) -> None:
@@ -132,7 +132,7 @@ def _read(given: t.Mapping[str, t.Any]) -> t.Tuple[t.Any, str]:
         text = path.read_bytes() if path is not None else base64.b64decode(given["content"], validate=True)
         return yaml.safe_load(text), str(path.resolve().parent) if path is not None else ""
     except (yaml.YAMLError, ValueError, RecursionError):
-        raise HaError("the kubeconfig {0} is not YAML".format(path or "of the survivor")) from None
+        raise HaError(f"the kubeconfig {path or 'of the survivor'} is not YAML") from None
 
 
 def _plain(value: t.Any) -> t.Any:

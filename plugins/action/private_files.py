@@ -66,8 +66,8 @@ def _content(item: t.Mapping[str, t.Any]) -> bytes:
         try:
             return as_json(item["data"])
         except (TypeError, ValueError):
-            raise HaError("The data of {0} can't be written as JSON. Nothing was written.".format(item["name"])) from None
+            raise HaError(f"The data of {item['name']} can't be written as JSON. Nothing was written.") from None
     if not isinstance(item["text"], str):
-        raise HaError("The text of {0} is not text; pass a value as data. Nothing was written.".format(item["name"]))
+        raise HaError(f"The text of {item['name']} is not text; pass a value as data. Nothing was written.")
     # A server may send an incomplete character.
     return item["text"].encode("utf-8", "replace")

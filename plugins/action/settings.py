@@ -70,11 +70,11 @@ class ActionModule(ActionBase):
                 if option.get("no_log") and _checked_by_spec({name: option}, {name: values[name]}).error_messages:
                     raise HaError(name)
             except HaError as exc:
-                hidden = "{0} is not {1}; its value is not shown.".format(name, _WORDS.get(option.get("type"), "text"))
+                hidden = f"{name} is not {_WORDS.get(option.get('type'), 'text')}; its value is not shown."
                 found.append(hidden if option.get("no_log") else str(exc))
         shown = {name: option for name, option in options.items() if not option.get("no_log")}
         checked = _checked_by_spec(shown, {name: values[name] for name in values if name in shown})
-        found += [] if found else ["{0}.".format(text.rstrip(".")) for text in checked.error_messages]
+        found += [] if found else [f"{text.rstrip('.')}." for text in checked.error_messages]
         settings = {name[len(PREFIX) :]: value for name, value in checked.validated_parameters.items()}
         if arguments["hidden"]:
             # A single secret goes only to the role that needs it.
@@ -84,7 +84,7 @@ class ActionModule(ActionBase):
         if not found:
             found = [*rules.problems(settings, task_vars["groups"], prefix=PREFIX, every_master=arguments["every_master"]), *_missing_hooks(settings)]
         if found:
-            return {"failed": True, "changed": False, "msg": "{0} Nothing was changed.".format(" ".join(found))}
+            return {"failed": True, "changed": False, "msg": f"{' '.join(found)} Nothing was changed."}
         settings = rules.named(settings)
         settings["run_tags"], settings["skip_tags"] = phases.own_tags(
             task_vars.get("ansible_run_tags") or ["all"], task_vars.get("ansible_skip_tags") or [], imported=self._task.tags, elsewhere=self._tags_elsewhere

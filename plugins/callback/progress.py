@@ -155,7 +155,7 @@ class CallbackModule(Default):
     @_unless_verbose
     def v2_runner_on_unreachable(self, result: t.Any) -> None:
         name = _public(result, "host").get_name()
-        text = "{0} can't be reached: {1}".format(name, reason(dict(_public(result, "result"))))
+        text = f"{name} can't be reached: {reason(dict(_public(result, 'result')))}"
         self._show(self._view.failed(text))
 
     @_unless_verbose

@@ -39,7 +39,7 @@ def k3s_join_files(
     given = {str(key).lstrip("-"): value for key, value in (overrides or {}).items()}.get("node-ip")
     if given and {part.strip() for part in str(given).split(",")} != set(addresses or (ip,)):
         return {"error": f"replace_master_k3s_config sets node-ip to {given}: name the address of the replacement in replace_master_addresses"}
-    url = "https://{0}".format(host_port(endpoint, survivor.get("api_port") or API_PORT))
+    url = f"https://{host_port(endpoint, survivor.get('api_port') or API_PORT)}"
     try:
         made = join_files(
             server=server,

@@ -28,7 +28,7 @@ def vip_verdict(results: t.Sequence[Json], address: str, holder: str, answers: t
         asked = {result[result["ansible_loop_var"]]: result for result in answers if not result.get("skipped")}
         reason = unanswered(asked, address=address)
     found = carriers(reports)
-    summary = "The VIP {0} is carried by {1}.".format(address, ", ".join(found) or "no host")
+    summary = f"The VIP {address} is carried by {', '.join(found) or 'no host'}."
     return {"ok": not reason, "reason": reason, "holders": found, "summary": summary}
 
 

@@ -24,7 +24,7 @@ LEFT_OUT = "ha.cloudpods.org/left-out"
 class Provider(t.NamedTuple):
     """A provider of the control plane.
 
-    `etcd_mark` is a file that exists where it runs an etcd member. `api_client` are certificate and key for an API server that answers nobody without them.
+    `etcd_mark` is a file that exists where it runs an etcd member. `api_client` are certificate and key for an API server that refuses anonymous requests.
     `etcd_in_pod`: etcdctl is in the etcd pod, else it must be on the host. `suffixed_members`: members are named NODE-xxxxxxxx, not like the node.
     `deletes_member`: the distribution removes a deleted Node's member automatically, some time later. `scratch` is a folder that etcdctl and the host share
     under the same path, empty if that is any folder. `certificates` are patterns for the files that hold one, kubeconfigs too. `join_ports` are those on

@@ -75,7 +75,7 @@ def api_port(provider: Provider) -> int:
 def api_urls(provider: Provider, *, default_port: int = API_PORT, ipv6: bool = False) -> t.List[str]:
     """The URLs at which this host reaches its own API server, in the order of preference."""
     address, port = api_address(provider, default_port=default_port)
-    # Also after an address of its own, since the file may be outdated.
+    # Loopback follows the configured address, since the file may be outdated.
     hosts = [*([address] if address else []), _LOOPBACKS[0], *([_LOOPBACKS[1]] if ipv6 else [])]
     return [f"https://{host_port(item, port)}" for item in dict.fromkeys(hosts)]
 

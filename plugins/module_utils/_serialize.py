@@ -7,7 +7,7 @@ import typing as t
 
 def to_json(value: t.Any) -> t.Any:
     """Turn a record, a named tuple or a dataclass, into plain mappings and lists."""
-    # By their marks: the hosts' Python 3.6 has no dataclasses.
+    # Records are recognised by their attributes: Python 3.6 on hosts has no dataclasses.
     fields = getattr(value, "_fields", None) or getattr(value, "__dataclass_fields__", None)
     if fields and not isinstance(value, type):
         return {name: to_json(getattr(value, name)) for name in fields}

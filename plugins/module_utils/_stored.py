@@ -13,7 +13,7 @@ import typing as t
 
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
 
-# That of galaxy.yml.
+# The version in galaxy.yml.
 RELEASE = "0.2.0"
 JOURNAL, PLAN, BACKUP, REPORT, RESTORATION = "journal", "plan", "backup", "report", "restoration"
 # The number rises when a release that knows the former format would misread the new one; a further key alone does not raise it.

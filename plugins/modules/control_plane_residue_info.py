@@ -87,7 +87,7 @@ def main() -> None:
         residue=to_json(residue),
         serving=bool(residue.listening or residue.vip),
         left=left,
-        msg="still present: {0}".format("; ".join(left)) if left else "no residue of a control plane",
+        msg=f"still present: {'; '.join(left)}" if left else "no residue of a control plane",
     )
 
 

@@ -129,7 +129,7 @@ def main() -> None:
     try:
         member_id = hex_id(int(module.params["id"], 16))
     except ValueError:
-        module.fail_json(msg="{0!r} is not a member ID in hexadecimal".format(module.params["id"]))
+        module.fail_json(msg=f"{module.params['id']!r} is not a member ID in hexadecimal")
     target = MemberToRemove(
         id=member_id,
         name=module.params["name"],

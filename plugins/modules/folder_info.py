@@ -7,7 +7,7 @@ DOCUMENTATION = r"""
 module: folder_info
 short_description: Measure folders and the room on their disks
 description:
-  - Tells how much room folders take on this host, and how much their disks have left.
+  - Reports how much room folders take on this host, and how much their disks have left.
 version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:

@@ -73,7 +73,7 @@ def differs(item: t.Mapping[str, t.Any]) -> bool:
 
 def write(item: t.Mapping[str, t.Any]) -> None:
     """Write a file beside its path, and move it there."""
-    partial = "{0}.{1}.partial".format(item["path"], os.getpid())
+    partial = f"{item['path']}.{os.getpid()}.partial"
     try:
         with open(os.open(partial, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600), "wb") as stream:
             stream.write(item["content"].encode())

@@ -11,7 +11,7 @@ short_description: List or revoke the credentials of a kubeadm join
 description:
   - Works on the Secrets of kubeadm in C(kube-system), through the API, so that no host has to be reachable. Nothing secret is returned.
   - The token of a join is known by its description. Uploaded certificates are its own if the journal says so. They are deleted by UID and resource
-    version, so certificates that somebody uploaded since are kept.
+    version, so certificates that were uploaded since are kept.
 version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:

@@ -92,7 +92,7 @@ def refusals(run: Runner, params: t.Mapping[str, t.Any]) -> t.Iterator[Unsafe]:
     )
     found += [f"there is no {path}, which the configuration names: make it as on the survivors" for path in params["paths"] if not os.path.exists(path)]
     if found:
-        yield Unsafe("REPLACEMENT_UNFIT", "{0} could not join: {1}.".format(name, "; ".join(found)), "Mend this there, then run again.")
+        yield Unsafe("REPLACEMENT_UNFIT", f"{name} could not join: {'; '.join(found)}.", "Mend this there, then run again.")
 
 
 def main() -> t.NoReturn:

@@ -55,7 +55,7 @@ def main() -> t.NoReturn:
     )
     wrong = [port for port in module.params["ports"] if not 1 <= port <= 65535]
     if wrong:
-        module.fail_json(msg="not a TCP port: {0}".format(", ".join(map(str, wrong))))
+        module.fail_json(msg=f"not a TCP port: {', '.join(map(str, wrong))}")
     if module.params["timeout"] <= 0:
         module.fail_json(msg="timeout must be more than 0 seconds")
     is_open, is_closed = probe(module.params["addresses"], module.params["ports"], timeout=module.params["timeout"])

@@ -107,7 +107,7 @@ claims:
   returned: always
   type: list
   elements: dict
-  description: The claims that were looked at, in their order; none if the API can't be reached. C(action) is V(wait), V(delete_claim), V(delete_pod),
+  description: The checked claims, in their order; empty if the API can't be reached. C(action) is V(wait), V(delete_claim), V(delete_pod),
     V(delete_workload), V(done) or V(refuse), in check mode the next one, and C(reason) says why. C(done) is whether a new claim is bound on the replacement
     and its pod is Ready there, C(recreated) whether the lost claim is gone and another one has its name, C(ended) whether the claim needs no further call.
     C(code), C(observed) and C(remedy) exist on a refusal. C(pod) is the pod that mounts the claim, empty without one. Of C(claim), C(new_uid) is empty until

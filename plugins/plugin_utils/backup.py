@@ -36,7 +36,7 @@ class Snapshots(Phase):
         write([folder], {})
         taken = self.do("etcd_snapshot", **self.survivor, name=name + ".db", timeout=self.options["timeout"])
         copy = pathlib.Path(folder, name + ".db")
-        # It gets its name once it is whole, and is nobody else's to read from the first byte on.
+        # The copy is private from its first byte on, and gets its name once it is complete.
         partial = copy.with_suffix(".partial")
         write([folder], {partial.name: b""})
         try:
@@ -71,7 +71,7 @@ class Backup(Snapshots):
             self.show(reason + " A new one is needed.")
         if self.dry or not reason:
             return {"changed": False, "result": previous}
-        name = "before-replacing-{0}-{1}".format(lost["name"], stamp(started))
+        name = f"before-replacing-{lost['name']}-{stamp(started)}"
         taken = self.take(name)
         objects = dump(self.connect(), self.plan)
         write([self.options["directory"]], {name + ".json": as_json(_stored.marked(_stored.BACKUP, objects))})
@@ -119,7 +119,7 @@ class Insurance(Snapshots):
             if pki:
                 self._fetch_pki(name)
         finally:
-            # They would fill the disk of etcd.
+            # Files left on the master would fill etcd's disk.
             with contextlib.suppress(AnsibleConnectionFailure):
                 for ending in (".db", ".pki.tar.gz"):
                     self.host.ask("ansible.builtin.file", path=f"{HOST_BACKUPS}/{name}{ending}", state="absent")
@@ -136,7 +136,7 @@ class Insurance(Snapshots):
 
     def _fetch_pki(self, name: str) -> None:
         packed, folder = f"{HOST_BACKUPS}/{name}.pki.tar.gz", self.options["directory"]
-        # Its folder, in which the snapshot was made, is root's alone.
+        # The archive goes beside the snapshot, into a folder that only root can read.
         self.do("ansible.builtin.command", argv=["tar", "--create", "--gzip", "--file", packed, "--directory", "/etc/kubernetes", "pki"])
         write([folder], {name + ".pki.tar.gz": b""})
         self.host.fetch(packed, f"{folder}/{name}.pki.tar.gz")

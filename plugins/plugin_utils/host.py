@@ -25,7 +25,7 @@ class HostAction(ActionBase):
     def ask(self, module: str, *, hidden: bool = False, **arguments: t.Any) -> Json:
         """The result of a module, of this collection unless its name has a dot. The answer of a `hidden` one is in no log."""
         name = module if "." in module else "cloudpods.ha." + module
-        # By the first a connection decides what it logs, by the second a module on its host.
+        # The play context controls the connection's log, the task controls the module's log on the host.
         before = self._play_context.no_log, self._task.no_log
         if hidden:
             self._play_context.no_log = self._task.no_log = True
@@ -50,14 +50,14 @@ class HostAction(ActionBase):
         copy = self._shared_loader_obj.action_loader.get("ansible.legacy.copy", task=task, shared_loader_obj=self._shared_loader_obj, **more)
         done = copy.run(task_vars=self.task_vars)
         if done.get("failed"):
-            raise HaError("{0} can't be written: {1}".format(destination, done.get("msg") or "no reason given"))
+            raise HaError(f"{destination} can't be written: {done.get('msg') or 'no reason given'}")
         return bool(done.get("changed"))
 
     def content(self, source: str) -> str:
         """A file in Base64. Raises HaError."""
         found = self.ask("ansible.builtin.slurp", hidden=True, src=source)
         if "content" not in found:
-            raise HaError("{0} can't be read: {1}".format(source, found.get("msg") or "no reason given"))
+            raise HaError(f"{source} can't be read: {found.get('msg') or 'no reason given'}")
         return str(found["content"])
 
     def login_output(self, script: str) -> str:

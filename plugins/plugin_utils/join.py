@@ -37,7 +37,7 @@ class Admission(Phase):
         removes = "node_removal" in [phase["name"] for phase in self.plan["phases"]]
         names = {"lost": self.plan["lost"]["name"] if removes else "", "replacement": "" if self.plan["joined"] else self.plan["replacement"]["name"]}
         provider, version = self.connection["provider"], self.connection["kubernetes_version"]
-        # Not in check mode, in which the client sends no dry run of a write.
+        # A client in check mode would not send the dry runs.
         api = connect(self.connection["kubeconfig"])
         found = list(admission.refusals(api, provider=provider, kubernetes_version=version, **names))
         if found:
@@ -79,14 +79,14 @@ class Reset(JoinWait):
         if resets or provider == K3S.name:
             self.changed = True
             if provider == K3S.name:
-                # First: it would go on joining while its member is removed.
+                # K3s stops first, or it would keep joining while its member is removed.
                 stopped = self.host.ask("ansible.builtin.systemd_service", name="k3s", state="stopped")
                 if stopped.get("failed") and "Could not find the requested service" not in str(stopped.get("msg")):
                     raise ModuleFailed(stopped)
             else:
                 socket = ["--cri-socket", self.options["cri_socket"]] if self.options["cri_socket"] else []
                 self.do("ansible.builtin.command", argv=["kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member", *socket])
-            # They outlive K3s and kubelet.
+            # The processes of pods outlive K3s and kubelet.
             self.do("pod_processes", state="absent")
             # With the data of a member that was removed no new one starts. kubeadm would remove it in the phase that is skipped; K3s's node password stays.
             for path in K3S_STATE if provider == K3S.name else [(self.options["etcd_folder"] or KUBEADM.etcd_data) + "/member"]:

@@ -53,7 +53,7 @@ class Kubeadm(Program):
         **Program.OPTIONS,
         "rehearses": {"type": "bool", "default": False},
         "credentials": {"type": "dict", "required": True, "no_log": True},
-        # That of the API server which is joined.
+        # The port of the API server to join.
         "port": {"type": "int", "required": True},
         # The configuration with the credentials, and files that kubeadm-config names, which are kept where they exist.
         "file": {"type": "path", "required": True},
@@ -79,7 +79,7 @@ class Kubeadm(Program):
         self.changed = True
         done = self.execute(*direct, "kubeadm", "join", "--config", given["file"], *(["--skip-phases=" + ",".join(skipped)] if skipped else []))
         if done.get("unreachable"):
-            raise HaError("{0} could not be reached during kubeadm join: {1}".format(host, done["msg"]))
+            raise HaError(f"{host} could not be reached during kubeadm join: {done['msg']}")
         if done.get("failed"):
             raise ModuleFailed(done)
         return done
@@ -133,7 +133,7 @@ class K3s(Program):
         self.do("host_files", hidden=True, files=given["files"], links=given["links"])
         former = self.plan.get("node_password")
         if former:
-            # K3s keeps it for the machine that had this name. Another one of that name is somebody else's by now.
+            # K3s keeps the password of the machine that had this name. A Secret with another UID belongs to another machine.
             with contextlib.suppress(ObjectChanged):
                 self.connect().delete(f"{SECRETS}/{former['name']}", uid=former["uid"])
         started = self.attempt("ansible.builtin.systemd_service", name="k3s", enabled=True, daemon_reload=True)

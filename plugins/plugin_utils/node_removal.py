@@ -128,7 +128,7 @@ class NodeRemoval(Phase):
         cordons = not self.plan["drain"] and not node["spec"].get("unschedulable")
         try:
             if cordons:
-                # By this mark a later run undoes the cordon of a killed one.
+                # The cordon is marked, so a later run can undo that of a killed run.
                 cordon(self._api, node, lost=self._lost["name"])
             for _attempt in range(_ATTEMPTS):
                 now = self._check().node

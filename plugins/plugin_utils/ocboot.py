@@ -15,7 +15,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.client import Ku
 from ansible_collections.cloudpods.ha.plugins.module_utils._k8s.cluster import NODES
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
 from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure import config
-from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure.inputs import read
+from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure.inputs import assemble
 from ansible_collections.cloudpods.ha.plugins.module_utils._serialize import to_json
 from ansible_collections.cloudpods.ha.plugins.plugin_utils.phase import Phase
 
@@ -49,7 +49,7 @@ class OcbootConfiguration(Phase):
         asked = {key: given[key] for key in ("replacement", "survivors", "checkout", "options")}
         unread = [str(item.get("msg") or "no reason given") for item in given["files"] if "files" not in item]
         if unread:
-            raise HaError("Files of survivors that ocboot may overwrite could not be read: {0}".format(", ".join(dict.fromkeys(unread))))
+            raise HaError(f"Files of survivors that ocboot may overwrite could not be read: {', '.join(dict.fromkeys(unread))}")
         files = {item[item["ansible_loop_var"]]: item for item in given["files"]}
         where = {"provider": self.connection["provider"], "vip": self.connection["vip"], "lost": self.plan["lost"]}
         made = configured(objects(self.connect()), files=files, lives=bool(self.plan.get("leaving")), **where, **asked)
@@ -80,7 +80,7 @@ def objects(api: KubeApi) -> Json:
 def configured(api: Json, **arguments: t.Any) -> Json:
     """ocboot's configuration as `config.Outcome`. Raises HaError for an invalid answer, without quoting its values."""
     try:
-        found: Json = to_json(config.configuration(read(api, _parsed, **arguments)))
+        found: Json = to_json(config.configuration(assemble(api, _parsed, **arguments)))
     except KeyError as exc:
         raise HaError(f"ocboot's configuration: {exc} is missing") from None
     except (AttributeError, IndexError, TypeError, ValueError) as exc:

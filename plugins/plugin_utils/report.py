@@ -29,7 +29,7 @@ class Written(Phase):
 
     def show_report(self, made: Json, name: str) -> None:
         """Show the text, and where the files are."""
-        where = "Report: {0}/{1}.html (also {1}.json and {1}.txt)".format(self.connection["directory"], name)
+        where = f"Report: {self.connection['directory']}/{name}.html (also {name}.json and {name}.txt)"
         for line in ["", *made["text"], "", where, ""]:
             self.show(line)
 
@@ -74,5 +74,5 @@ class DrillReport(Written):
         self.write(made, "drill")
         self.show_report(made, "drill")
         if not made["ready"]:
-            raise HaError("{0} See {1}/drill.html.".format(made["summary"], self.connection["directory"]))
+            raise HaError(f"{made['summary']} See {self.connection['directory']}/drill.html.")
         return {"changed": False}

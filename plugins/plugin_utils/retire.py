@@ -65,7 +65,7 @@ class Retire(Phase):
         hosts = [host_of(item) for item in self.options["survivors"]]
         servers = list(Servers(hosts=hosts, vip=vip_of(hosts).address, lost=[machine.hostname, *machine.addresses]).corrections())
         if (decision.needed or servers) and not self.plan:
-            # So that no replacement runs meanwhile. A replacement has taken it already.
+            # The lock keeps replacements out. A replacement that calls this phase already holds it.
             lock.hold(self.connection["kubeconfig"], take_over=self.options["take_over_lock"], check_mode=self.dry)
         moved: t.List[Json] = []
         if decision.needed:

@@ -113,7 +113,7 @@ class Refused(HaError):
 
     def __init__(self, claims: t.Iterable[Json]) -> None:
         named = [(qualified(item["claim"]["namespace"], item["claim"]["name"]), item) for item in claims]
-        self._refusals = [Unsafe(item["code"], "{0}: {1}".format(name, item["observed"]), item["remedy"]) for name, item in named]
+        self._refusals = [Unsafe(item["code"], f"{name}: {item['observed']}", item["remedy"]) for name, item in named]
         super().__init__(" ".join(map(str, self._refusals)))
 
     def result(self) -> Json:
@@ -162,7 +162,7 @@ class Recovery:
         reason = verdicts.recoverable(self.plan)
         absent = [claim["tasks"] for claim in self._claims if claim["policy"] == "hook" and not os.path.isfile(claim["tasks"])]
         if absent:
-            reason = reason or "These files of the policy hook do not exist on the controller: {0}.".format(", ".join(absent))
+            reason = reason or f"These files of the policy hook do not exist on the controller: {', '.join(absent)}."
         if reason:
             raise HaError(reason)
         self.progress.minio = dict((self.plan.get("journal") or {}).get("minio") or {})
@@ -343,8 +343,8 @@ class Recovery:
         for minio, found in zip(minios, counted):
             group = minio["group"]
             if not found["recovered"]["ok"]:
-                raise HaError("{0} is not recovered: {1}".format(group, found["recovered"]["reason"]))
-            self.show("{0}{1}; {2} objects read back".format(DONE, found["msg"], found["readback"]["objects"]))
+                raise HaError(f"{group} is not recovered: {found['recovered']['reason']}")
+            self.show(f"{DONE}{found['msg']}; {found['readback']['objects']} objects read back")
             before = {"buckets_before": self.progress.minio[group]["buckets"], "proof_before": self.progress.proofs.get(group, {})}
             reported.append({"group": group, "fewer": [], **{key: found[key] for key in _REPORTED if key in found}, **before})
         return reported

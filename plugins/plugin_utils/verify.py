@@ -1,4 +1,4 @@
-"""Reads etcd, the cluster, the VIP and MinIO anew, and judges the replacement by them and by its hosts."""
+"""Reads etcd, the cluster, the VIP and MinIO again, and judges the replacement by them and by its hosts."""
 # Copyright (c) the cloudpods.ha authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later

@@ -145,10 +145,10 @@ class View:
 
     def _block(self) -> t.Iterator[Line]:
         task, reason = self._failure or ("", "no reason was given")
-        refused = [item for item in self._refusals if "[{0}]".format(item["code"]) in reason]
+        refused = [item for item in self._refusals if f"[{item['code']}]" in reason]
         if refused:
             for item in refused:
-                yield Line("refusal", "  REFUSED [{0}]".format(item["code"]))
+                yield Line("refusal", f"  REFUSED [{item['code']}]")
                 yield from _wrapped("refusal", "    seen:  ", str(item["observed"]))
                 yield from _wrapped("refusal", "    to do: ", str(item["remedy"]))
             return

@@ -26,11 +26,11 @@ _PAGE_HEAD = struct.Struct("<QHHI")
 _META = struct.Struct("<IIIIQQQQQQ")
 _BRANCH_ITEM, _LEAF_ITEM = struct.Struct("<IIQ"), struct.Struct("<IIII")
 _METADATA, _ENTRY, _STATE = 1, 2, 3
-# The most of a record that is read: an entry's term and index stand before its data, and what tells of members is short.
+# The most of a record that is read: an entry's term and index stand before its data, and entries about members are short.
 _HEAD = 2048
 # An entry that changes the members, and what it says of a learner.
 _CONFIGURATION, _ADD_LEARNER = 1, 3
-# An entry by which a member tells its name.
+# An entry by which a member publishes its name.
 _NAMED = re.compile(rb'.{1,16}PUT.{1,3}/0/members/([0-9a-f]+)/attributes.{1,4}\{"name":"([^"\\]+)"', re.DOTALL)
 
 Item = t.Tuple[bytes, bytes, int]
@@ -64,9 +64,9 @@ def _later(folder: str) -> t.Dict[str, Member]:
     for path in sorted(glob.glob(glob.escape(folder) + "/wal/*.wal")):
         with open(path, "rb") as stream:
             for kind, entry in _records(stream):
-                told = _change(entry) if kind == _ENTRY else None
-                if told:
-                    key, change = told
+                parsed = _change(entry) if kind == _ENTRY else None
+                if parsed:
+                    key, change = parsed
                     found[key] = found.get(key, Member(key, "", (), ()))._replace(**change)
     return found
 
@@ -77,8 +77,8 @@ def _snapshot_members(path: str) -> t.Iterator[Member]:
         text = stream.read()
     tree, _end = json.JSONDecoder().raw_decode(text[text.index(b'{"Root":') :].decode(errors="replace"))
     for key, item in tree["Root"]["Children"]["0"]["Children"]["members"]["Children"].items():
-        told = {name: json.loads(node["Value"]) for name, node in item["Children"].items()}
-        yield Member(key, told.get("attributes", {}).get("name", ""), (), (), learner=bool(told["raftAttributes"].get("isLearner")))
+        parsed = {name: json.loads(node["Value"]) for name, node in item["Children"].items()}
+        yield Member(key, parsed.get("attributes", {}).get("name", ""), (), (), learner=bool(parsed["raftAttributes"].get("isLearner")))
 
 
 def _change(entry: t.Dict[t.Any, t.Any]) -> t.Optional[t.Tuple[str, t.Dict[str, t.Any]]]:

@@ -160,9 +160,8 @@ def _has_room(folders: t.Sequence[pathlib.Path], size: int) -> None:
         free, need = shutil.disk_usage(str(places[0])).free, size * len(places)
         if free < need + _RESERVE:
             raise HaError(
-                "the disk of {0} has {1} MiB free; {2} of {3} MiB each must leave {4} MiB".format(
-                    " and ".join(map(str, places)), free >> 20, "two copies of the snapshot" if len(places) > 1 else "a snapshot", size >> 20, _RESERVE >> 20
-                )
+                f"the disk of {' and '.join(map(str, places))} has {free >> 20} MiB free; {'two copies of the snapshot' if len(places) > 1 else 'a snapshot'} "
+                f"of {size >> 20} MiB each must leave {_RESERVE >> 20} MiB"
             )
 
 

@@ -84,7 +84,7 @@ def default_route(run: Runner, found: t.Mapping[str, str]) -> str:
             words = line.replace("\\", " ").split()
             after = dict(zip(words, words[1:]))
             name = after.get("dev", "")
-            # One may lead into a network of pods or virtual machines, whatever its metric.
+            # A route may lead into a network of pods or virtual machines, whatever its metric.
             if not name or INSIDE_INTERFACE.match(name):
                 continue
             if after.get("src") in found:

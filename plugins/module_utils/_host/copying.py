@@ -36,7 +36,7 @@ class Source(t.NamedTuple):
     def at(self, name: str) -> str:
         """The address of a folder, or with an empty name of their list."""
         host = f"[{self.address}]" if ":" in self.address else self.address
-        return "{0}@{1}::{2}".format(self.user, host, name + "/" if name else "")
+        return f"{self.user}@{host}::{name + '/' if name else ''}"
 
     def shell(self) -> str:
         """The remote shell that rsync uses."""
@@ -86,7 +86,7 @@ def copy_live(source: Source, name: str, target: str, program: Program = run) ->
 
 def copy_rest(source: Source, name: str, target: str, program: Program = run) -> bool:
     """Copy what changed since, of a folder that no program uses any more, and compare all of it by checksum. Whether anything was copied. Raises HaError."""
-    # In place: a large file of a database is not written anew for the few blocks that differ.
+    # In place: a large file of a database is not rewritten for the few blocks that differ.
     changed = bool(_asked(source, program, (*_SAME, "--inplace", "--itemize-changes"), source.at(name), target + "/"))
     compare = (*_SAME, "--checksum", "--dry-run", "--itemize-changes")
     if _asked(source, program, compare, source.at(name), target + "/"):
@@ -94,7 +94,7 @@ def copy_rest(source: Source, name: str, target: str, program: Program = run) ->
         changed = True
         differ = _asked(source, program, compare, source.at(name), target + "/")
         if differ:
-            raise HaError("the copy in {0} still differs from its original: {1}".format(target, "; ".join(differ[:_NAMES])))
+            raise HaError(f"the copy in {target} still differs from its original: {'; '.join(differ[:_NAMES])}")
     return changed
 
 
@@ -115,7 +115,7 @@ def end(keys: str, proc: str = "/proc") -> bool:
         if not left:
             break
         if time.time() > deadline:
-            raise HaError("processes that copy with the keys in {0} can't be ended: {1}".format(keys, ", ".join(left)))
+            raise HaError(f"processes that copy with the keys in {keys} can't be ended: {', '.join(left)}")
         found = True
         for pid in left:
             try:

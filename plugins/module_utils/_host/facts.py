@@ -61,7 +61,7 @@ def gather(run: Runner, *, name: str, role: str, storage_paths: t.Sequence[str],
     elsewhere = _elsewhere(provider)
     error = error or elsewhere
     if node_ip and node_ip not in found:
-        error = "it does not have the address {0} that replace_master_addresses gives it; it has {1}".format(node_ip, ", ".join(found) or "none")
+        error = f"it does not have the address {node_ip} that replace_master_addresses gives it; it has {', '.join(found) or 'none'}"
     return Host(
         name=name,
         role=role,
@@ -115,7 +115,7 @@ def _elsewhere(provider: Provider) -> str:
     """Why the K3s server of this host is not supported; empty if it is, or without one."""
     if _is_control_plane(provider) or not os.path.exists(PROVIDERS["k3s"].admin_kubeconfig):
         return ""
-    return "this K3s server has no etcd data in {0}: another data-dir or datastore is not supported".format(PROVIDERS["k3s"].etcd_data)
+    return f"this K3s server has no etcd data in {PROVIDERS['k3s'].etcd_data}: another data-dir or datastore is not supported"
 
 
 def _k3s(run: Runner) -> t.Optional[K3s]:

@@ -78,10 +78,10 @@ def obstacles(
     if machine.left and clean:
         one = len(machine.left) == 1
         paths = " and ".join(machine.left)
-        yield f"{paths} {'is' if one else 'are'} left of an earlier control plane: remove {'it' if one else 'them'}, or install the machine anew"
+        yield f"{paths} {'is' if one else 'are'} left of an earlier control plane: remove {'it' if one else 'them'}, or reinstall the machine"
     taken = sorted(machine.ports & set(provider.join_ports))
     if taken and clean:
-        yield "port {0} is in use: stop what listens there (ss -ltnp)".format(" and ".join(map(str, taken)))
+        yield f"port {' and '.join(map(str, taken))} is in use: stop what listens there (ss -ltnp)"
     if provider.etcd_in_pod and installed and machine.unit in ("not-found", "masked"):
         service = provider.units[0]
         masked = machine.unit == "masked"
@@ -92,7 +92,7 @@ def obstacles(
         yield f"systemd gives its services a proxy, also for {' and '.join(proxied)}: add {'them' if len(proxied) > 1 else 'it'} to NO_PROXY there"
     wrong = [name for name, value in KERNEL.items() if protects_kernel and machine.kernel.get(name, "") not in ("", value)]
     if wrong:
-        settings = ", ".join("{0}={1}".format(name.replace("/", "."), KERNEL[name]) for name in wrong)
+        settings = ", ".join(f"{name.replace('/', '.')}={KERNEL[name]}" for name in wrong)
         yield f"the configuration has kubelet protect the kernel's settings, and it would not start: set {settings} (sysctl), as on the survivors"
     if machine.cgroups and "memory" not in machine.cgroups and not provider.etcd_in_pod:
         yield "the kernel has no cgroup for memory, without which K3s ends: add cgroup_enable=memory to its command line"

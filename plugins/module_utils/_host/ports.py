@@ -32,7 +32,7 @@ def _accepts(pair: t.Tuple[str, int], timeout: float) -> t.Optional[bool]:
     """Whether a connection was accepted; None if the probe failed on this host."""
     try:
         socket.create_connection(pair, timeout).close()
-    # One class since Python 3.10.
+    # Both are the same class since Python 3.10.
     except (socket.timeout, TimeoutError):
         return False
     except OSError as exc:

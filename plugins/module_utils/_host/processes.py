@@ -81,7 +81,7 @@ def end_pod_processes(
             left = find()
         if not left:
             return list(met.values())
-    raise HaError("processes of pods can't be killed: {0}; reboot the machine".format(", ".join(map(str, left))))
+    raise HaError(f"processes of pods can't be killed: {', '.join(map(str, left))}; reboot the machine")
 
 
 def _send(kill: t.Callable[[int, int], None], pid: int, number: int) -> None:

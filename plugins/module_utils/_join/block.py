@@ -46,8 +46,8 @@ def block(volumes: t.Iterable[t.Mapping[str, str]], *, check_mode: bool = False)
         if _is_systems(path) or _is_systems(real):
             where = "" if real == path else f", which is {real},"
             raise HaError(
-                "{0!r}{1} is a folder of the system and can't be that of a lost volume; no notice was written. Delete the claim {2} if its "
-                "data is lost, or take a replacement with another name".format(path, where, volume["claim"])
+                f"{path!r}{where} is a folder of the system and can't be that of a lost volume; no notice was written. Delete the claim {volume['claim']} if "
+                "its data is lost, or take a replacement with another name"
             )
         wanted.setdefault(path, volume["claim"])
     # A path below another notice is blocked already.
@@ -57,7 +57,7 @@ def block(volumes: t.Iterable[t.Mapping[str, str]], *, check_mode: bool = False)
     if strange:
         raise Unsafe(
             "REPLACEMENT_HAS_DATA",
-            "Content exists at the path of a lost volume: {0}.".format(", ".join(strange)),
+            f"Content exists at the path of a lost volume: {', '.join(strange)}.",
             "It may hold live data. Save it or move it away by hand, then run again.",
         )
     missing = sorted(path for path in paths if not found[path])

@@ -31,7 +31,7 @@ def read() -> Json:
     """Return the values that module k3s_server_info documents under RETURN. Raises HaError if this host is not a K3s server."""
     unit_file = next((path for path in K3S_UNIT_FILES if os.path.exists(path)), "")
     if not unit_file:
-        raise HaError("there is no unit file of K3s ({0})".format(" or ".join(K3S_UNIT_FILES)))
+        raise HaError(f"there is no unit file of K3s ({' or '.join(K3S_UNIT_FILES)})")
     return {
         "program": K3S_PROGRAM,
         "config": _files(config_files(K3S_CONFIG)),
@@ -85,4 +85,4 @@ def _text(path: str) -> str:
         with open(path, encoding="utf-8") as stream:
             return stream.read()
     except (OSError, UnicodeDecodeError) as exc:
-        raise HaError("{0} can't be read: {1}".format(path, getattr(exc, "strerror", None) or "it is not text")) from None
+        raise HaError(f"{path} can't be read: {getattr(exc, 'strerror', None) or 'it is not text'}") from None

@@ -105,7 +105,7 @@ class Phase:
     locks: bool = False  # it runs only while this run holds the lock
 
     def __post_init__(self) -> None:
-        """Set the role to the phase's name if none is given. Whoever writes in the cluster needs the lock."""
+        """Set the role to the phase's name if none is given. A phase that writes in the cluster needs the lock."""
         if not self.role:
             object.__setattr__(self, "role", self.name)
         object.__setattr__(self, "locks", self.locks or self.acts or self.closes)

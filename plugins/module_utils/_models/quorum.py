@@ -51,7 +51,7 @@ class Survivor(t.NamedTuple):
 
 
 class Snapshot(t.NamedTuple):
-    """A snapshot from which to restore, as the controller has it. `taken` says when, as far as its name or its file tells; `error` why it can't be used.
+    """A snapshot from which to restore, as the controller has it. `taken` says when, as far as its name or its file shows; `error` why it can't be used.
 
     `token` is the path of the K3s token that was kept beside it, empty without one.
     """

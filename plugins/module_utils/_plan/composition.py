@@ -141,7 +141,7 @@ def _etcd(hosts: t.Sequence[Json], reports: t.Sequence[Host]) -> Etcd:
             continue
         view = from_json(Etcd, result["etcd"]) if "etcd" in result else Etcd(error=summary(result))
         if view.error:
-            errors.append("{0}: {1}".format(item["name"], view.error))
+            errors.append(f"{item['name']}: {view.error}")
         else:
             views.append(view._replace(executor=item["name"]))
     if not views:

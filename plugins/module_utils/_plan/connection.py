@@ -12,7 +12,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import J
 from ansible_collections.cloudpods.ha.plugins.module_utils._plan.machines import LEAVING, url_hosts
 from ansible_collections.cloudpods.ha.plugins.module_utils._serialize import to_json
 
-# By kubeadm, in most releases.
+# Most releases of kubeadm set this annotation.
 _CRI_SOCKET = "kubeadm.alpha.kubernetes.io/cri-socket"
 
 

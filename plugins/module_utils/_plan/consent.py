@@ -81,12 +81,8 @@ def acts(plan: Plan) -> t.Iterator[str]:
     It omits objects that the plan only waits for. The lines are made from data in words that never change, see _COVERED.
     """
     if plan.lost:
-        yield "lost {0} [{1}], member {2}, machine {3}".format(
-            plan.lost.name, plan.lost.uid or "no Node", plan.member_id or "none", plan.lost.machine_id or "unknown"
-        )
-    yield "replacement {0} as {1} ({2}), machine {3}".format(
-        plan.replacement.host, plan.replacement.name, plan.replacement.ip, plan.joining.get("machine_id") or "unknown"
-    )
+        yield f"lost {plan.lost.name} [{plan.lost.uid or 'no Node'}], member {plan.member_id or 'none'}, machine {plan.lost.machine_id or 'unknown'}"
+    yield f"replacement {plan.replacement.host} as {plan.replacement.name} ({plan.replacement.ip}), machine {plan.joining.get('machine_id') or 'unknown'}"
     if plan.reset:
         yield f"join: reset {plan.replacement.host}, on which a join was interrupted"
     for step in plan.steps:
@@ -113,7 +109,7 @@ def _covered(step: Step) -> str:
 
 
 def _object(ref: ObjectRef) -> str:
-    return "{0} {1}{2} [{3}]".format(ref.kind, ref.namespace + "/" if ref.namespace else "", ref.name, ref.uid)
+    return f"{ref.kind} {ref.namespace + '/' if ref.namespace else ''}{ref.name} [{ref.uid}]"
 
 
 def _claim(claim: ClaimPlan) -> str:

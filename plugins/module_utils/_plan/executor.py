@@ -55,10 +55,10 @@ def api_source(reports: t.Sequence[Json], lost: str = "") -> Json:
                 "etcdctl": has_etcdctl(host),
                 "error": "",
             }
-        lacks = host.error or ("its API server is {0}".format(host.api_ready or "not running") if host.api_ready != "ok" else "it has no admin kubeconfig")
+        lacks = host.error or (f"its API server is {host.api_ready or 'not running'}" if host.api_ready != "ok" else "it has no admin kubeconfig")
         why.append(f"{host.name}: {lacks}")
     empty = dict.fromkeys(("host", "name", "ip", "provider", "server", "kubeconfig", "api_path", "vip"), "")
-    return {**empty, "etcdctl": False, "error": "no survivor has a ready API server ({0})".format("; ".join(why) or "none is listed")}
+    return {**empty, "etcdctl": False, "error": f"no survivor has a ready API server ({'; '.join(why) or 'none is listed'})"}
 
 
 def _is_named(host: Host, name: str) -> bool:

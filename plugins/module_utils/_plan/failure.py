@@ -37,7 +37,7 @@ def reason(result: Json) -> str:
     if result.get("censored") or result.get("_ansible_no_log"):
         return "its output is hidden, since it may hold a secret; run again with -vvv to see the host and the module"
     if "attempts" in result:
-        return "it failed {0} times and gave no reason".format(result["attempts"])
+        return f"it failed {result['attempts']} times and gave no reason"
     return "it failed and gave no reason"
 
 
@@ -56,7 +56,7 @@ def refusals(result: Json) -> t.List[Json]:
 def unreachable(answers: t.Sequence[Json], phase: str) -> str:
     """Name the hosts that cut a phase short. `answers` are the results of a ping of each host."""
     away = [item for item in answers if item.get("unreachable") or item.get("failed")]
-    reasons = "; ".join("{0} can't be reached: {1}".format(item.get(str(item.get("ansible_loop_var")), "a host"), reason(item).rstrip(".")) for item in away)
+    reasons = "; ".join(f"{item.get(str(item.get('ansible_loop_var')), 'a host')} can't be reached: {reason(item).rstrip('.')}" for item in away)
     text = "The phase {0} was cut short: {1}. Run again when {2} can be reached."
     if not away:
         return f"The phase {phase} was cut short: a host could not be reached for a moment. All hosts answer now. Run again."
@@ -81,7 +81,7 @@ def _candidates(result: Json) -> t.Iterator[str]:
     yield _printable(result.get("msg"))
     program = _printable(result.get("stderr")) or _printable(result.get("stdout"))
     if program:
-        yield "exit code {0}: {1}".format(result["rc"], program) if "rc" in result else program
+        yield f"exit code {result['rc']}: {program}" if "rc" in result else program
     # A crashed module: the last line of its traceback.
     yield _printable(str(result.get("exception") or result.get("module_stderr") or "").strip().rpartition("\n")[2])
 

@@ -54,7 +54,7 @@ def _healers(moving: t.Sequence[Move]) -> t.List[t.Dict[str, t.Any]]:
 
 def _plan(cluster: Cluster, host: Host, request: Request, minio: t.Sequence[Json]) -> Plan:
     whole = node_name.settled(cluster, request)
-    # The machine that leaves is none of the survivors.
+    # The machine that leaves is not a survivor.
     cluster = dataclasses.replace(whole, hosts=tuple(item for item in whole.hosts if item.name != host.name))
     refusals = [*hosts.reachability(cluster)]
     if not refusals:
@@ -119,7 +119,7 @@ def _refusals(cluster: Cluster, host: Host, found: Situation, request: Request, 
 def _draft(cluster: Cluster, host: Host, found: Situation, request: Request, moving: t.Sequence[Move], kept: t.Sequence[ClaimPlan]) -> Plan:
     """The plan's data for the roles, before the checks."""
     member, own = found.member, found.host_member
-    heir = situation.replacement(cluster, found)
+    successor = situation.replacement(cluster, found)
     promote = situation.promotion(cluster)
     return Plan(
         state="resume" if situation.unfinished(cluster) else "needed",
@@ -127,7 +127,7 @@ def _draft(cluster: Cluster, host: Host, found: Situation, request: Request, mov
         lost=found.lost,
         leaving=host.name,
         moves=tuple(moving),
-        replacement=heir,
+        replacement=successor,
         replacement_ips=situation.addresses(cluster, found),
         executor=found.executor,
         kept_claims=tuple(kept),

@@ -35,16 +35,16 @@ def odd(cluster: Cluster, host: t.Optional[Host]) -> t.Iterator[str]:
     if all(("." in name) == ("." in other) for other in others):
         return
     yield (
-        "The new Node is named {0}, and the survivors' are {1}: their names do not have one form, with or without a domain. "
-        "If {0} is not right, change the host name of {2} first: a Node keeps its name."
-    ).format(name, " and ".join(others), host.name)
+        f"The new Node is named {name}, and the survivors' are {' and '.join(others)}: their names do not have one form, with or without a domain. If {name} "
+        f"is not right, change the host name of {host.name} first: a Node keeps its name."
+    )
 
 
 def _name(cluster: Cluster, host: Host, request: Request) -> str:
     whole = host.hostname
     short = whole.partition(".")[0]
     if request.join_method == "ocboot":
-        # Its K3s takes the host's name; for kubeadm it runs Cloudpods' installer.
+        # With ocboot, K3s takes the full host name, and Cloudpods' installer of kubeadm the short one.
         return whole if cluster.provider == K3S.name else short
     if request.node_name:
         return request.node_name

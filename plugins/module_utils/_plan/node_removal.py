@@ -67,7 +67,7 @@ def prove_member_dead(etcd: Json, *, plan: Json) -> None:
     """Raise Unsafe unless the lost etcd member, which K3s removes with the Node, is dead. `etcd` is the record Etcd as JSON, read now."""
     members, error = etcd.get("members") or [], etcd.get("error")
     if error or not members:
-        observed = "K3s removes the etcd member with the Node, but etcd can't be read now: {0}.".format((error or "etcd listed no members").rstrip("."))
+        observed = f"K3s removes the etcd member with the Node, but etcd can't be read now: {(error or 'etcd listed no members').rstrip('.')}."
         raise Unsafe("ETCD_UNREADABLE", observed, "Restore access to etcd on a survivor, then run again.")
     known = {plan.get("member_id"), plan.get("member_name")} - {"", None}
     for member in members:
@@ -86,15 +86,13 @@ def prove_silent(probe: Json, *, plan: Json) -> None:
         return
     name, answers = lost.get("name"), [str(item) for item in probe.get("open") or []]
     if answers:
-        raise Unsafe("NODE_ANSWERS", "The lost machine {0} accepts connections at {1} now.".format(name, ", ".join(answers)), _POWER_OFF)
+        raise Unsafe("NODE_ANSWERS", f"The lost machine {name} accepts connections at {', '.join(answers)} now.", _POWER_OFF)
     # As for the plan, one address is enough: a survivor may have no route to the others. At an outer one another machine may be silent.
     outer = lost.get("outer_addresses") or ()
     closed = [where for where in probe.get("closed") or [] if str(where).rpartition(":")[0].strip("[]") not in outer]
     if probe.get("failed") or probe.get("unreachable") or not closed:
         why = str(probe.get("msg") or "no reason given").rstrip(".")
-        raise Unsafe(
-            "NODE_UNPROBED", "Whether the lost machine {0} answers at {1} could not be probed: {2}.".format(name, ", ".join(wanted), why), "Run again."
-        )
+        raise Unsafe("NODE_UNPROBED", f"Whether the lost machine {name} answers at {', '.join(wanted)} could not be probed: {why}.", "Run again.")
 
 
 def evictable(pod: Json) -> bool:
@@ -109,5 +107,5 @@ def described(item: Json) -> str:
     since = meta.get("deletionTimestamp")
     details = [f"being deleted since {since}"] if since else []
     if meta.get("finalizers"):
-        details.append("held by the finalizers {0}".format(", ".join(meta["finalizers"])))
-    return "{0} {1}{2}".format(item.get("kind") or "object", name, " ({0})".format("; ".join(details)) if details else "")
+        details.append(f"held by the finalizers {', '.join(meta['finalizers'])}")
+    return "{0} {1}{2}".format(item.get("kind") or "object", name, f" ({'; '.join(details)})" if details else "")

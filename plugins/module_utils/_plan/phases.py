@@ -131,7 +131,7 @@ def choose(
     unknown = sorted((set(run_tags) - known) | slips)
     if unknown:
         names = ", ".join(sorted(known - _OF_ANSIBLE))
-        return Choice(refusal="The tag {0} does not exist. The tags are: {1}. Nothing was changed.".format(", ".join(unknown), names))
+        return Choice(refusal=f"The tag {', '.join(unknown)} does not exist. The tags are: {names}. Nothing was changed.")
     everything = bool(_EVERYTHING & set(run_tags))
     asked = (known - {OCBOOT.name} if everything else set(run_tags)) - set(skip_tags)
     if state == "refused" and asked - _OF_ANSIBLE - {DISCOVERY}:
@@ -158,11 +158,11 @@ def permit(plan: Json, phase: str, backup: Json) -> str:
     same replacement.
     """
     if plan.get("state") not in ("needed", "resume"):
-        return plan.get("refused_text") or "The plan does not allow {0}: its state is {1}.".format(phase, plan.get("state") or "unknown")
+        return plan.get("refused_text") or f"The plan does not allow {phase}: its state is {plan.get('state') or 'unknown'}."
     if phase not in [item.get("name") for item in plan.get("phases") or []]:
-        return "The plan {0} has no step in the phase {1}.".format(plan.get("id"), phase)
+        return f"The plan {plan.get('id')} has no step in the phase {phase}."
     if not plan.get("id") or plan.get("consent") != plan.get("id"):
-        return "[CONSENT_MISSING] The plan {0} has not been approved, so nothing is changed.".format(plan.get("id"))
+        return f"[CONSENT_MISSING] The plan {plan.get('id')} has not been approved, so nothing is changed."
     if plan.get("id") == VIP.name == phase:
         # The role vip, used alone, changes only a manifest, of which it keeps a copy. It needs no backup of etcd.
         return ""
@@ -170,5 +170,5 @@ def permit(plan: Json, phase: str, backup: Json) -> str:
     if not backup.get("sha256") or not backup.get("controller_path"):
         return "There is no proven backup, so nothing is changed. Run with --tags backup first, or the role backup before this one."
     if not made_for(backup, lost):
-        return "The backup {0} was not made for {1}.".format(backup["controller_path"], lost.get("name"))
+        return f"The backup {backup['controller_path']} was not made for {lost.get('name')}."
     return ""

@@ -156,7 +156,7 @@ def _draft(cluster: Cluster, request: Request, found: Situation, claims: t.Seque
         joining=situation.joining(cluster, found),
         joined=found.joined,
         reset=situation.needs_reset(cluster, found),
-        # Its own Node is deleted.
+        # The lost Node is deleted, so its cordon does not count.
         restore_cordons=any(node.cordoned_for == found.lost.name != node.name for node in cluster.nodes),
         k3s_servers=tuple(k3s.servers(cluster, "" if found.joined or found.host is None else found.host.name)),
         before=control_plane(cluster),
@@ -220,15 +220,13 @@ def _warnings(cluster: Cluster, found: Situation, claims: t.Sequence[ClaimPlan],
                 f"or lift the cordon: kubectl uncordon {node.name}."
             )
     if found.node is None and found.lost.answers and not lost.taken_over(cluster, found.lost):
-        yield "The lost machine {0} answers again at {1}: power it off, or run cloudpods.ha.retire_node on it.".format(
-            found.lost.name, ", ".join(found.lost.answers)
-        )
+        yield f"The lost machine {found.lost.name} answers again at {', '.join(found.lost.answers)}: power it off, or run cloudpods.ha.retire_node on it."
 
 
 def _about_claims(cluster: Cluster, claims: t.Sequence[ClaimPlan]) -> t.Iterator[str]:
     for claim in claims:
         if claim.policy == "discard":
-            yield "The data of {0}/{1} is lost: {2}.".format(claim.namespace, claim.name, (claim.loses or claim.reason).rstrip("."))
+            yield f"The data of {claim.namespace}/{claim.name} is lost: {(claim.loses or claim.reason).rstrip('.')}."
     for item in cluster.gone_claims:
         if not located(item.found_by):
             yield (
@@ -237,7 +235,7 @@ def _about_claims(cluster: Cluster, claims: t.Sequence[ClaimPlan]) -> t.Iterator
             )
     for volume in cluster.volumes:
         if volume.reclaim_policy == "Retain":
-            yield "The volume {0} of {1} is kept, its reclaim policy is Retain.".format(volume.name, volume.claim or "no claim")
+            yield f"The volume {volume.name} of {volume.claim or 'no claim'} is kept, its reclaim policy is Retain."
 
 
 def _about_hosts(cluster: Cluster, found: Situation) -> t.Iterator[str]:

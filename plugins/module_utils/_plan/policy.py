@@ -60,7 +60,7 @@ def check(policies: Policies) -> None:
 def _problems(item: t.Mapping[str, t.Any]) -> t.Iterator[str]:
     missing = [key for key in ("policy", "reason") if not item.get(key)]
     if missing:
-        yield "has no {0}".format(" and no ".join(missing))
+        yield f"has no {' and no '.join(missing)}"
     if not any(item.get(key) for key in ("namespace", "claim", "labels")):
         yield "matches no claim: set namespace, claim or labels"
     only = item.get("only") or {}
@@ -69,7 +69,7 @@ def _problems(item: t.Mapping[str, t.Any]) -> t.Iterator[str]:
         yield from _misfits(only, _ONLY, "only.")
     for key in ("policy", "unmounted"):
         if item.get(key, "refuse") not in POLICIES:
-            yield "sets {0} to {1}, which is not one of {2}".format(key, item[key], ", ".join(POLICIES))
+            yield f"sets {key} to {item[key]}, which is not one of {', '.join(POLICIES)}"
     if not re.fullmatch(r"-?\d+", str(item.get("order", 0))):
         yield "has an order that is not a number"
     if "cloudpods" in only and not _BOUND.fullmatch(only["cloudpods"]):
@@ -84,7 +84,7 @@ def _problems(item: t.Mapping[str, t.Any]) -> t.Iterator[str]:
 def _misfits(item: t.Mapping[str, t.Any], known: t.Mapping[str, t.Tuple[type, ...]], before: str) -> t.Iterator[str]:
     for key, value in item.items():
         if key not in known:
-            yield "has the unknown key {0}{1}; known keys are {2}".format(before, key, ", ".join(known))
+            yield f"has the unknown key {before}{key}; known keys are {', '.join(known)}"
         elif value is None or (isinstance(value, bool) and bool not in known[key]):
             yield f"has the value {value} for {before}{key}"
         elif not isinstance(value, known[key]) and not (dict in known[key] and isinstance(value, t.Mapping)):
@@ -180,9 +180,7 @@ def _obstacle(claim: Claim, policy: str, *, named: bool) -> t.Tuple[str, str]:
     kinds = ("StatefulSet",) if policy == "heal" else ("StatefulSet", "Deployment")
     if owner is None or owner.kind not in kinds:
         mounted = ", ".join(f"{item.kind} {item.name}" for item in claim.mounted_by) or "nothing"
-        why = "a claim is only {0} for exactly one {1}, and this one is mounted by {2}".format(
-            "healed" if policy == "heal" else "recreated", " or ".join(kinds), mounted
-        )
+        why = f"a claim is only {'healed' if policy == 'heal' else 'recreated'} for exactly one {' or '.join(kinds)}, and this one is mounted by {mounted}"
         return "CLAIM_UNDECIDED", why
     if owner.kind == "StatefulSet" and not _pod(claim, owner):
         why = f"the StatefulSet {owner.name} would not recreate it: its name matches none of the claim templates"
@@ -191,7 +189,7 @@ def _obstacle(claim: Claim, policy: str, *, named: bool) -> t.Tuple[str, str]:
         why = f"nothing would recreate the Deployment {owner.name}, since it has no owner"
         return "CLAIM_UNDECIDED", why
     held = [item for item in claim.finalizers if item != _PASSING_FINALIZER]
-    return ("CLAIM_HELD", "the finalizers {0} would block its deletion".format(", ".join(held))) if held else ("", "")
+    return ("CLAIM_HELD", f"the finalizers {', '.join(held)} would block its deletion") if held else ("", "")
 
 
 def _doubt(claim: Claim) -> str:

@@ -103,7 +103,7 @@ def from_text(name: str, option: Json, value: t.Any, *, parse: t.Callable[[str],
         "path": isinstance(value, (list, tuple, t.Mapping)),
     }
     if wrong.get(kind):
-        raise HaError("{0} is {1!r}, which is not {2}.".format(name, value, _WORDS.get(kind, "text")))
+        raise HaError(f"{name} is {value!r}, which is not {_WORDS.get(kind, 'text')}.")
     if kind == "list" and (name not in _COMMANDS or all(map(absent, value))):
         value = [item for item in value if not absent(item)]
     if of_mappings:
@@ -192,7 +192,7 @@ def problems(settings: Json, groups: t.Mapping[str, t.Sequence[str]], *, prefix:
             yield f"The inventory has no group '{settings[key]}' ({prefix}{key}); see inventories/ for an example."
     both = sorted(set(groups.get(settings["survivors"], ())) & set(groups.get(settings["replacement"], ())))
     if both:
-        yield "The groups '{1}' and '{2}' both contain {0}.".format(", ".join(both), settings["survivors"], settings["replacement"])
+        yield f"The groups '{settings['survivors']}' and '{settings['replacement']}' both contain {', '.join(both)}."
     for key, (lowest, highest) in BOUNDS.items():
         if not lowest <= settings[key] <= highest:
             yield f"{prefix}{key} is {settings[key]}; it must be from {lowest:g} to {highest:g}."
@@ -220,13 +220,13 @@ def _values(settings: Json, prefix: str) -> t.Iterator[str]:
     for name in settings["join_skip_phases"]:
         # kubeadm would reject it only after the member and the Node are gone.
         if name not in JOIN_PHASES:
-            yield "{0}join_skip_phases has {1!r}, which is no phase of kubeadm join. Its phases are {2}.".format(prefix, name, ", ".join(JOIN_PHASES))
+            yield f"{prefix}join_skip_phases has {name!r}, which is no phase of kubeadm join. Its phases are {', '.join(JOIN_PHASES)}."
     if settings["etcdctl"] and not _SHA256.fullmatch(settings["etcdctl_checksum"]):
         yield f"{prefix}etcdctl needs {prefix}etcdctl_checksum, its SHA-256 in 64 hexadecimal digits."
     if settings["join_method"] == "ocboot" and not settings["ocboot_checkout"]:
         yield f"{prefix}join_method is ocboot, so {prefix}ocboot_checkout must name ocboot's folder."
     if settings["plan"] and not _PLAN_ID.fullmatch(settings["plan"]):
-        yield "{0}plan is {1!r}; the ID of a plan has 12 hexadecimal digits, and inspect_master shows it.".format(prefix, settings["plan"])
+        yield f"{prefix}plan is {settings['plan']!r}; the ID of a plan has 12 hexadecimal digits, and inspect_master shows it."
 
 
 def _addresses(settings: Json, groups: t.Mapping[str, t.Sequence[str]], prefix: str) -> t.Iterator[str]:

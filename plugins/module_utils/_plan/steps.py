@@ -127,9 +127,7 @@ def joining(cluster: Cluster, made: Plan) -> t.Iterator[Step]:
     if made.join:
         yield Step(
             "join",
-            "join {0} ({1}) as a control-plane node through {2}{3}".format(
-                made.replacement.name, made.replacement.ip, made.executor.host, _HOW.get(made.join_method, "")
-            ),
+            f"join {made.replacement.name} ({made.replacement.ip}) as a control-plane node through {made.executor.host}{_HOW.get(made.join_method, '')}",
             known_as=("join_" + made.join_method, made.replacement.name, made.replacement.ip, made.executor.host),
         )
     for item in made.k3s_servers:

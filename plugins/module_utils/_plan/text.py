@@ -96,11 +96,11 @@ def _gone(plan: Plan) -> t.Iterator[str]:
 def _steps(plan: Plan) -> t.Iterator[str]:
     phase = ""
     for step in plan.steps:
-        lead = "  {0:<18} {1:<9}  ".format(step.phase if step.phase != phase else "", _RISKS[step.risk])
+        lead = f"  {step.phase if step.phase != phase else '':<18} {_RISKS[step.risk]:<9}  "
         yield from fit(lead + step.act, indent=len(lead))
         phase = step.phase
         for ref in step.objects:
-            yield "  {0:<18} {0:<9}    {1}".format("", object_line(ref) if not step.waits else qualified(ref.namespace, ref.name))
+            yield f"  {'':<18} {'':<9}    {object_line(ref) if not step.waits else qualified(ref.namespace, ref.name)}"
 
 
 def _rehearsal(plan: Plan) -> t.Iterator[str]:
@@ -157,18 +157,18 @@ def _found(plan: Plan, cluster: Cluster) -> t.Iterator[str]:
         if node.down_seconds is None
         else f"not Ready for {node.down_seconds} s"
     )
-    yield "{0:<10} {1} ({2}), {3}".format("Leaving:" if plan.leaving else "Lost:", lost.name, ", ".join(lost.addresses) or "address unknown", state)
+    yield f"{'Leaving:' if plan.leaving else 'Lost:':<10} {lost.name} ({', '.join(lost.addresses) or 'address unknown'}), {state}"
     if cluster.api_error:
         yield f"Cluster:   {cluster.provider}, could not be read"
     else:
         yield f"Cluster:   {cluster.provider} {cluster.kubernetes_version}, read at {cluster.server}"
     for member in cluster.etcd.members:
         kind = "learner" if member.learner else "voter"
-        yield "etcd:      {0} {1} {2} {3}".format(member.id, member.name or "(never started)", kind, "healthy" if member.healthy else "NOT HEALTHY")
+        yield f"etcd:      {member.id} {member.name or '(never started)'} {kind} {'healthy' if member.healthy else 'NOT HEALTHY'}"
     for alarm in cluster.etcd.alarms:
         yield f"etcd:      ALARM {alarm}"
     if cluster.vip.address:
-        yield "VIP:       {0} on {1}".format(cluster.vip.address, ", ".join(cluster.vip.holders) or "no host of the inventory")
+        yield f"VIP:       {cluster.vip.address} on {', '.join(cluster.vip.holders) or 'no host of the inventory'}"
     if not cluster.api_error:
         found = f"{len(cluster.pods)} were" if cluster.pods else "none left"
         yield f"Pods:      {found} on the {'machine that leaves' if plan.leaving else 'lost node'}"

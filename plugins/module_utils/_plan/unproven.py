@@ -43,7 +43,7 @@ def with_losses(found: t.Sequence[ClaimPlan], minio: t.Sequence[Json]) -> t.List
 
 def _approved(proof: Json) -> str:
     """The approved losses of a MinIO in words; empty without any."""
-    given = ["the objects that were given up: {0}".format(", ".join(proof["given_up"]))] if proof["given_up"] else []
+    given = [f"the objects that were given up: {', '.join(proof['given_up'])}"] if proof["given_up"] else []
     if proof["error"] and proof["permitted"]["ok"]:
         given.append("of the other objects any that the remaining drives can't provide: accepted without proof")
     return "; ".join(given)

@@ -84,7 +84,7 @@ def _moved(cluster: Cluster) -> t.Iterator[Task]:
         node, peers = nodes.get(machines.node_of_member(cluster, member)), machines.url_hosts(member.peer_urls)
         if node is not None and node.addresses and peers and not peers & {*node.addresses, *node.outer_addresses}:
             yield Task(
-                "The etcd member {0} is at {1}, and its Node at {2}.".format(member.name, " and ".join(sorted(peers)), " and ".join(node.addresses)),
+                f"The etcd member {member.name} is at {' and '.join(sorted(peers))}, and its Node at {' and '.join(node.addresses)}.",
                 "Correct the address that is out of date: etcdctl member update ID --peer-urls=URL, or kubelet's --node-ip. Dead or alive is judged by both.",
                 masters=(node.name,),
             )

@@ -43,7 +43,7 @@ def proof(api: Json, reports: t.Sequence[Json], plan: Json, *, vip_answers: bool
         # `seen` is the earlier name of `observed`.
         "checks": [{**to_json(check), "seen": check.observed} for check in checks],
         "control_plane": {} if cluster.api_error else control_plane(cluster),
-        "text": ["{0:<8} {1:<12} {2}".format("ok" if check.ok else "FAILED", check.name, check.observed) for check in checks],
+        "text": [f"{'ok' if check.ok else 'FAILED':<8} {check.name:<12} {check.observed}" for check in checks],
     }
 
 
@@ -66,7 +66,7 @@ def _checks(cluster: Cluster, vip_answers: bool, minio: t.Sequence[Json], left_a
     yield _check(
         "nodes",
         (("not Ready: ", unready), ("could not be read over SSH: ", silent), ("not in the inventory: ", strange), ("not a control-plane node: ", absent)),
-        "{0} control-plane nodes, all Ready: {1}".format(len(masters), ", ".join(sorted(node.name for node in masters))),
+        f"{len(masters)} control-plane nodes, all Ready: {', '.join(sorted(node.name for node in masters))}",
     )
     yield _check(
         "lost node",
@@ -80,21 +80,12 @@ def _checks(cluster: Cluster, vip_answers: bool, minio: t.Sequence[Json], left_a
     yield _check(
         "etcd",
         (("", problems(cluster.etcd)), ("still a member: ", gone), ("", count)),
-        "{0} started voters, each answers a linearizable read: {1}".format(len(voters), ", ".join(voters)),
+        f"{len(voters)} started voters, each answers a linearizable read: {', '.join(voters)}",
     )
     yield _check(
         "API servers",
-        (
-            (
-                "",
-                [
-                    "{0} {1}".format(host.name, host.api_ready or "has none" if host.reachable else host.error)
-                    for host in cluster.hosts
-                    if host.api_ready != "ok"
-                ],
-            ),
-        ),
-        "ready on {0}".format(", ".join(sorted(host.name for host in cluster.hosts))),
+        (("", [f"{host.name} {host.api_ready or 'has none' if host.reachable else host.error}" for host in cluster.hosts if host.api_ready != "ok"]),),
+        f"ready on {', '.join(sorted(host.name for host in cluster.hosts))}",
     )
     if cluster.api_endpoints is not None:
         yield _check(
@@ -103,7 +94,7 @@ def _checks(cluster: Cluster, vip_answers: bool, minio: t.Sequence[Json], left_a
                 ("ClusterStatus lacks the API server of ", [item["name"] for item in endpoints.missing(cluster)]),
                 ("ClusterStatus still has ", endpoints.dead(cluster)),
             ),
-            "ClusterStatus has the API servers of {0}".format(", ".join(sorted(cluster.api_endpoints))),
+            f"ClusterStatus has the API servers of {', '.join(sorted(cluster.api_endpoints))}",
         )
     yield from _vip(cluster, vip_answers)
     joins = {url for host in cluster.hosts if host.k3s for url in host.k3s.servers}
@@ -112,7 +103,7 @@ def _checks(cluster: Cluster, vip_answers: bool, minio: t.Sequence[Json], left_a
         yield _check(
             "K3s servers",
             (("may start a second cluster once that machine is gone: ", wrong),),
-            "from their next start on they join at {0}".format(" or ".join(sorted(joins))),
+            f"from their next start on they join at {' or '.join(sorted(joins))}",
         )
     stale = [item.name for item in cluster.volumes if item.reclaim_policy != "Retain"]
     helpers = [qualified(pod.namespace, pod.name) for pod in cluster.helper_pods]
@@ -123,7 +114,7 @@ def _checks(cluster: Cluster, vip_answers: bool, minio: t.Sequence[Json], left_a
         "claims",
         (("the objects of their volumes, which were on the lost node, are gone: ", [name for name in without if name not in (*left_alone, *unknown)]),),
         "no claim names a volume of the lost node that is gone"
-        + ("; left alone, since the node of their missing volumes is unknown: {0}".format(", ".join(unknown)) if unknown else ""),
+        + (f"; left alone, since the node of their missing volumes is unknown: {', '.join(unknown)}" if unknown else ""),
     )
     waiting = [
         qualified(pod.namespace, pod.name) for pod in cluster.stranded_pods if any(qualified(pod.namespace, claim) not in left_alone for claim in pod.claims)
@@ -146,7 +137,7 @@ def _checks(cluster: Cluster, vip_answers: bool, minio: t.Sequence[Json], left_a
 def _held(pod: Pod) -> str:
     """A pod of the lost node with the finalizers that hold it; without any, a controller is not running."""
     name = qualified(pod.namespace, pod.name)
-    return "{0} (held by the finalizers {1})".format(name, ", ".join(pod.finalizers)) if pod.finalizers else name
+    return f"{name} (held by the finalizers {', '.join(pod.finalizers)})" if pod.finalizers else name
 
 
 def pods_run(cluster: Cluster) -> bool:
@@ -189,14 +180,14 @@ def _pods_there(cluster: Cluster) -> Check:
         return Check(
             "pods there",
             False,
-            "no pod in the network of pods starts on {0}: {1}; look at `kubectl -n {2} describe pod {3}`, and on {0} at the CNI and the log of "
-            "containerd".format(where, ", ".join(named), networked[0].namespace, networked[0].name),
+            f"no pod in the network of pods starts on {where}: {', '.join(named)}; look at `kubectl -n {networked[0].namespace} describe pod "
+            f"{networked[0].name}`, and on {where} at the CNI and the log of containerd",
         )
-    sentences = ["{0} DaemonSet pod{1} on {2}".format(len(ready), " runs" if len(ready) == 1 else "s run", where)]
+    sentences = [f"{len(ready)} DaemonSet pod{' runs' if len(ready) == 1 else 's run'} on {where}"]
     if troubled:
-        sentences.append("not Ready there, but on every other master: {0}".format(", ".join(named)))
+        sentences.append(f"not Ready there, but on every other master: {', '.join(named)}")
     if absent:
-        sentences.append("without a pod there, perhaps by a node selector or a taint: {0}".format(", ".join(_first(absent))))
+        sentences.append(f"without a pod there, perhaps by a node selector or a taint: {', '.join(_first(absent))}")
     return Check("pods there", True, "; ".join(sentences))
 
 
@@ -214,13 +205,11 @@ def _vip(cluster: Cluster, answers: bool) -> t.Iterator[Check]:
     if not cluster.vip.address:
         return
     holders = cluster.vip.holders
-    wrong = [] if len(holders) == 1 else ["held by {0}".format(" and ".join(holders) or "no host")]
+    wrong = [] if len(holders) == 1 else [f"held by {' and '.join(holders) or 'no host'}"]
     silent = [] if answers else ["no API server answers there"]
     masters = [host.name for host in cluster.hosts if _is_master(host)]
-    contradicting = [] if len(masters) == 1 else ["{0} hosts are MASTER: {1}".format(len(masters), ", ".join(masters))]
-    yield _check(
-        "VIP", (("", wrong), ("", silent), ("", contradicting)), "{0} is on {1} and the API answers there".format(cluster.vip.address, ", ".join(holders))
-    )
+    contradicting = [] if len(masters) == 1 else [f"{len(masters)} hosts are MASTER: {', '.join(masters)}"]
+    yield _check("VIP", (("", wrong), ("", silent), ("", contradicting)), f"{cluster.vip.address} is on {', '.join(holders)} and the API answers there")
 
 
 def _is_master(host: Host) -> bool:
@@ -228,5 +217,5 @@ def _is_master(host: Host) -> bool:
 
 
 def _check(name: str, faults: t.Sequence[t.Tuple[str, t.Sequence[str]]], otherwise: str) -> Check:
-    found = ["{0}{1}".format(label, ", ".join(items)) for label, items in faults if items]
+    found = [f"{label}{', '.join(items)}" for label, items in faults if items]
     return Check(name, not found, "; ".join(found) or otherwise)

@@ -47,7 +47,7 @@ _LOOK = 1.0
 _GRACE = 30.0
 # Seconds until a controller manager that has just started notices that a kubelet is silent; 40 by default.
 _NOTICED = 120
-# By K3s's source, pkg/etcd/etcd.go.
+# K3s logs this, see pkg/etcd/etcd.go.
 _K3S_DONE = "restart without --cluster-reset flag now"
 # A unit may set the command in a drop-in; an empty value drops what was set before.
 _EXEC_START = re.compile(r"^ExecStart=((?:[^\n]*\\\n)*[^\n]*)$", re.MULTILINE)
@@ -124,7 +124,7 @@ class Restoration:
             if not self._provider.etcd_in_pod:
                 if names.PARK in touched:
                     output_of(self._run, ["systemctl", "enable", K3S_UNIT], program="systemctl")
-                # It can't become ready without a quorum.
+                # K3s can't become ready without a quorum, so the start does not block.
                 output_of(self._run, ["systemctl", "start", "--no-block", K3S_UNIT], program="systemctl")
             self.journal["closed"] = PUT_BACK
             self._write_journal()
@@ -151,9 +151,9 @@ class Restoration:
         self._end_pods(places.KEEPALIVED)
 
     def _end_pods(self, *pods: str) -> None:
-        """End static pods. Kubelet may not do it: one that was started while no API server answered keeps each, and starts no other of its name.
+        """End static pods. A kubelet that started without an API server neither ends a static pod nor starts another of the same name.
 
-        A fresh one does not know them any more.
+        A restarted kubelet has forgotten these pods.
         """
         for name in pods:
             self._remove(os.path.join(self._provider.manifests, name))
@@ -192,7 +192,7 @@ class Restoration:
             self._stop()
 
     def _restore_snapshot(self) -> None:
-        """By the programs in etcd's own image, in a static pod: kubelet needs no API server for it, and this host no such program."""
+        """Restore the snapshot in a static pod with etcd's image. That needs neither an API server nor etcd's tools on this host."""
         made = places.restored(self._folder)
         for folder in made:
             shutil.rmtree(folder, ignore_errors=True)
@@ -217,14 +217,14 @@ class Restoration:
         """Why the restored data can't be taken yet: kubelet starts the containers one after the other."""
         running = [str(process) for process in pod_processes() if process.program in places.RESTORER_PROGRAMS]
         if running:
-            return "still running: {0}".format(", ".join(running))
+            return f"still running: {', '.join(running)}"
         return "" if any(map(_is_whole, places.restored(self._folder))) else "none has left a whole database"
 
     def _reset_k3s(self, *, from_snapshot: bool) -> None:
-        """By its own unit, so with its environment and in its place: once, without the address at which it joins, which K3s refuses with a reset."""
+        """Reset K3s through its unit, which provides its environment. The server URL is cleared: K3s refuses a reset while one is set."""
         command = _command() + " --server= --cluster-reset"
         if from_snapshot:
-            # Else K3s would look for the file in S3, where the configuration names one.
+            # K3s would look for the file in S3 if its configuration names a bucket.
             command += f" --etcd-s3=false --cluster-reset-restore-path={names.SNAPSHOT}"
             token = text_of(names.SNAPSHOT_TOKEN)
             if token:
@@ -245,7 +245,7 @@ class Restoration:
                 # Newer releases end with this as a fatal error.
                 if not any(_K3S_DONE in line for line in log):
                     errors = [line for line in log if "level=fatal" in line or "level=error" in line]
-                    raise HaError("{0}. Its log says: {1}".format(exc, (errors or log or ["nothing"])[-1][:400])) from exc
+                    raise HaError(f"{exc}. Its log says: {(errors or log or ['nothing'])[-1][:400]}") from exc
         finally:
             self._forget_reset()
 
@@ -266,11 +266,11 @@ class Restoration:
     def _close(self) -> None:
         """Mark the Nodes of the masters that the cluster has forgotten, so that a replacement of one knows the others, and close the journal."""
         if self._provider.etcd_in_pod:
-            # It may know newer objects than the cluster does, and waits for them then.
+            # Kubelet may know newer resource versions than the restored cluster, and would wait for them.
             output_of(self._run, ["systemctl", "restart", "kubelet"], program="systemctl")
         self._wait(self._mark, "the Nodes of the forgotten masters could not be marked")
         with contextlib.suppress(HaError):
-            # They died together with the quorum, so nothing could be written of it. A replacement wants them to be not Ready.
+            # The dead masters are still Ready, since the API took no write after their death. A replacement requires them to be NotReady.
             self._wait(self._ready, "", patience=_NOTICED)
         self._remove(names.SNAPSHOT)
         self._remove(names.SNAPSHOT_TOKEN)
@@ -285,10 +285,10 @@ class Restoration:
         return ""
 
     def _ready(self) -> str:
-        """Which of them are still Ready for the API."""
+        """The forgotten masters that the API still reports as Ready."""
         conditions = [(item["metadata"]["name"], one) for item in self._forgotten() for one in item["status"].get("conditions") or ()]
         ready = [name for name, one in conditions if one["type"] == "Ready" and one["status"] == "True"]
-        return "still Ready: {0}".format(", ".join(ready)) if ready else ""
+        return f"still Ready: {', '.join(ready)}" if ready else ""
 
     def _forgotten(self) -> t.List[Json]:
         """The Nodes of the masters that the cluster has forgotten, by name or address: a snapshot may lack the names."""
@@ -370,7 +370,7 @@ class Restoration:
                     if time.monotonic() > end:
                         raise HaError("an act of an earlier run is still under way on this host") from None
                     time.sleep(_LOOK)
-            # That act may have gone further than was known when this one was asked for.
+            # The earlier act may have written the journal meanwhile.
             self.journal = journal(self._folder)
             yield
 

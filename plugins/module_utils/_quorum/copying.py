@@ -46,7 +46,7 @@ def archive(paths: t.Sequence[str], target: str, *, skipped: t.Sequence[str] = (
         with open(target, "rb") as stream:
             return {"path": target, "sha256": _digest(stream), "size_bytes": os.stat(target).st_size}
     except (OSError, tarfile.TarError) as exc:
-        raise HaError("{0} can't be copied: {1}".format(" and ".join(paths), getattr(exc, "strerror", None) or exc)) from exc
+        raise HaError(f"{' and '.join(paths)} can't be copied: {getattr(exc, 'strerror', None) or exc}") from exc
 
 
 def snapshot(database: str, target: str) -> None:
@@ -67,18 +67,18 @@ def put_back(copy: Json, cleared: t.Sequence[str]) -> None:
     try:
         with open(copy["path"], "rb") as stream:
             if _digest(stream) != copy["sha256"]:
-                raise HaError("the copy {0} is damaged; nothing was removed. The controller has another one.".format(copy["path"]))
+                raise HaError(f"the copy {copy['path']} is damaged; nothing was removed. The controller has another one.")
         for path in cleared:
             if os.path.isdir(path) and not os.path.islink(path):
                 shutil.rmtree(path)
             elif os.path.lexists(path):
                 os.unlink(path)
         with tarfile.open(copy["path"]) as held:
-            # It is this host's own, and has links and owners that the newer default refuses.
+            # This host made the archive, which has links and owners that the newer default refuses.
             held.extraction_filter = getattr(tarfile, "fully_trusted_filter", None)  # type: ignore[attr-defined,unused-ignore]
             held.extractall("/", numeric_owner=True)  # noqa: S202
     except (OSError, tarfile.TarError) as exc:
-        raise HaError("{0} can't be put back: {1}".format(copy["path"], getattr(exc, "strerror", None) or exc)) from exc
+        raise HaError(f"{copy['path']} can't be put back: {getattr(exc, 'strerror', None) or exc}") from exc
 
 
 def _everything(paths: t.Sequence[str], skipped: t.Sequence[str]) -> t.Iterator[str]:

@@ -13,7 +13,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import J
 
 
 def holder(folder: str) -> Json:
-    """Its holder as {holder, process}; empty if it is free. An unreadable file has an unknown holder."""
+    """The lock's holder as {holder, process}; empty if it is free. An unreadable file has an unknown holder."""
     try:
         with open(_path(folder), encoding="utf-8") as stream:
             found = json.load(stream)
@@ -21,7 +21,7 @@ def holder(folder: str) -> Json:
     except FileNotFoundError:
         return {}
     except (OSError, ValueError, TypeError, KeyError):
-        return {"holder": "somebody unknown", "process": ""}
+        return {"holder": "an unknown run", "process": ""}
 
 
 def take(folder: str, mine: Json, *, instead_of: t.Optional[Json] = None) -> t.Tuple[bool, Json]:
@@ -80,7 +80,7 @@ def _remove(folder: str, known: Json) -> bool:
         try:
             found = json.loads(text)
         except ValueError:
-            found = {"holder": "somebody unknown", "process": ""}
+            found = {"holder": "an unknown run", "process": ""}
         if found != known:
             with contextlib.suppress(FileExistsError):
                 os.link(aside, _path(folder))

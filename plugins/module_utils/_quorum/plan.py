@@ -135,16 +135,17 @@ def _record(survivors: t.Sequence[Survivor], best: Survivor, known: t.Sequence[O
 
 def _covers(record: Json, best: Survivor, known: t.Sequence[Other]) -> t.Iterator[str]:
     """What the plan's ID covers. These words are hashed, so they never change."""
-    yield "restore {0} ({1}) [member {2}], machine {3}".format(
-        record["host"], record["provider"], best.data.member_id if best.data else "unknown", best.host.machine_id or "unknown"
+    yield (
+        f"restore {record['host']} ({record['provider']}) [member {best.data.member_id if best.data else 'unknown'}], machine "
+        f"{best.host.machine_id or 'unknown'}"
     )
     yield "from {0}".format("the snapshot " + record["snapshot"]["sha256"] if record["snapshot"] else "its own data")
     for item in known:
-        yield "forget {0} [member {1}] at {2}".format(item.name, item.member_id, ", ".join(item.addresses) or "no address")
+        yield f"forget {item.name} [member {item.member_id}] at {', '.join(item.addresses) or 'no address'}"
     for name in record["parked"]:
         yield f"stop {name} for good"
     if record["promote"]:
-        yield "make {0} the MASTER of the VIP {1}".format(record["promote"], record["vip"])
+        yield f"make {record['promote']} the MASTER of the VIP {record['vip']}"
 
 
 def _steps(record: Json) -> t.Iterator[Step]:
@@ -157,14 +158,14 @@ def _steps(record: Json) -> t.Iterator[Step]:
         names.RESET: f"let etcd of {host} start as a cluster of its own member alone, from {record['source']}",
         names.START: f"start etcd of {host} as before",
         names.OPEN: f"start the API server of {host}; from here on the cluster takes writes, and nothing is put back any more",
-        names.CLOSE: "mark the Nodes that etcd has forgotten ({0}) for replace_master, and evict their pods".format(", ".join(record["left_out"]) or "none"),
+        names.CLOSE: f"mark the Nodes that etcd has forgotten ({', '.join(record['left_out']) or 'none'}) for replace_master, and evict their pods",
     }
     for act in (*names.acts(provider), names.CLOSE):
         if act == names.RESET:
             for name in record["parked"]:
                 yield Step("restore", f"stop the control plane of {name}, whose member belongs to the old cluster", known_as=(names.PARK, name))
         if act == names.CLOSE and record["vip"]:
-            yield Step("restore", "see that {0} carries the VIP {1}, and the API answers there".format(host, record["vip"]), known_as=("vip", host))
+            yield Step("restore", f"see that {host} carries the VIP {record['vip']}, and the API answers there", known_as=("vip", host))
         # The survivor's journal does not say whether its copy has reached the controller.
         if act not in done or (act == names.COPY and names.RESET not in done):
             yield Step("restore", words[act], risk="final" if act == names.OPEN else "safe", known_as=(act, host))
@@ -190,7 +191,7 @@ def _hosts(survivors: t.Sequence[Survivor]) -> Refusals:
         if not host.reachable:
             yield Refusal(
                 "SURVIVOR_UNREACHABLE",
-                "The survivor {0} could not be read over SSH: {1}.".format(host.name, host.error.rstrip(".")),
+                f"The survivor {host.name} could not be read over SSH: {host.error.rstrip('.')}.",
                 causes.host_remedy(host.error, "survivor") + " If that machine is dead too, take it out of the group 'survivors'.",
             )
         elif host.foreign_etcd:
@@ -200,11 +201,7 @@ def _hosts(survivors: t.Sequence[Survivor]) -> Refusals:
                 "Bring that etcd back as its own documentation says.",
             )
         elif host.error or not host.provider:
-            yield Refusal(
-                "HOST_UNREADABLE",
-                "On {0}: {1}.".format(host.name, (host.error or item.error).rstrip(".")),
-                "Only a master with an etcd member can be restored.",
-            )
+            yield Refusal("HOST_UNREADABLE", f"On {host.name}: {(host.error or item.error).rstrip('.')}.", "Only a master with an etcd member can be restored.")
         elif not item.resettable:
             yield Refusal(
                 "HOST_UNREADABLE",
@@ -219,7 +216,7 @@ def _needless(survivors: t.Sequence[Survivor], wish: Wish) -> Refusals:
     if alive:
         yield Refusal(
             "QUORUM_PRESENT",
-            "etcd has its quorum: the member of {0} answers.".format(" and ".join(alive)),
+            f"etcd has its quorum: the member of {' and '.join(alive)} answers.",
             "Replace the lost master with replace_master. There is nothing to restore.",
         )
         return
@@ -227,10 +224,10 @@ def _needless(survivors: t.Sequence[Survivor], wish: Wish) -> Refusals:
     total, known = voters(members), {item.data.member_id: item for item in survivors if item.data}
     able = [known[member.id] for member in total if member.id in known]
     if total and len(able) >= quorum(len(total)) and wish.snapshot is None:
-        resting = ["{0} ({1})".format(item.host.name, item.host.etcd_health or "no etcd answers on it") for item in able]
+        resting = [f"{item.host.name} ({item.host.etcd_health or 'no etcd answers on it'})" for item in able]
         yield Refusal(
             "QUORUM_REACHABLE",
-            "{0} of {1} members have their data, which is a quorum: {2}.".format(len(able), len(total), ", ".join(resting)),
+            f"{len(able)} of {len(total)} members have their data, which is a quorum: {', '.join(resting)}.",
             "Start etcd on them (systemctl status kubelet or k3s; the log of etcd says what is in the way). Nothing is lost then.",
         )
 
@@ -240,17 +237,17 @@ def _data(survivors: t.Sequence[Survivor], best: t.Optional[Survivor], wish: Wis
     if len(clusters) > 1:
         yield Refusal(
             "ETCD_SPLIT",
-            "The survivors' members belong to different etcd clusters: {0}.".format(", ".join(clusters)),
+            f"The survivors' members belong to different etcd clusters: {', '.join(clusters)}.",
             "Leave the one in the group 'survivors' whose cluster is to go on.",
         )
     if wish.snapshot is not None and wish.snapshot.error:
         yield Refusal(
             "RESTORE_SNAPSHOT",
-            "The snapshot {0} can't be used: {1}.".format(wish.snapshot.path, wish.snapshot.error.rstrip(".")),
+            f"The snapshot {wish.snapshot.path} can't be used: {wish.snapshot.error.rstrip('.')}.",
             "Name another one, or leave restore_quorum_snapshot out to restore the survivor's own data.",
         )
     elif wish.snapshot is None and (best is None or best.data is None):
-        why = "; ".join("{0}: {1}".format(item.host.name, item.error or "it is no voting member of its own cluster") for item in survivors)
+        why = "; ".join(f"{item.host.name}: {item.error or 'it is no voting member of its own cluster'}" for item in survivors)
         yield Refusal(
             "ETCD_DATA",
             f"No survivor has data of etcd from which the cluster could go on ({why}).",
@@ -264,7 +261,7 @@ def _silence(survivors: t.Sequence[Survivor], known: t.Sequence[Other], wish: Wi
     if strange:
         yield Refusal(
             "MASTER_UNKNOWN",
-            "restore_quorum_fenced names {0}; the other masters are {1}.".format(", ".join(strange), ", ".join(item.name for item in known) or "none"),
+            f"restore_quorum_fenced names {', '.join(strange)}; the other masters are {', '.join(item.name for item in known) or 'none'}.",
             "Correct the name.",
         )
     yield from unsilenced([item for item in known if item.name not in wish.fenced], answers, closed)
@@ -272,7 +269,7 @@ def _silence(survivors: t.Sequence[Survivor], known: t.Sequence[Other], wish: Wi
     if elsewhere:
         yield Refusal(
             "MASTER_ANSWERS",
-            "The VIP answers at {0}, and no survivor carries it: another master is alive.".format(", ".join(sorted(elsewhere))),
+            f"The VIP answers at {', '.join(sorted(elsewhere))}, and no survivor carries it: another master is alive.",
             "Find the machine that carries it, and power it off or add it to the group 'survivors'.",
         )
 
@@ -284,14 +281,14 @@ def unsilenced(known: t.Sequence[Other], answers: t.Collection[str], closed: t.C
         if mine:
             yield Refusal(
                 "MASTER_ANSWERS",
-                "The master {0} still accepts connections at {1}.".format(item.name, ", ".join(sorted(mine))),
+                f"The master {item.name} still accepts connections at {', '.join(sorted(mine))}.",
                 "If it can be repaired, add it to the group 'survivors': a second member with its data brings the quorum back, and nothing is lost. If not, "
                 f"power it off for good, or set restore_quorum_fenced=[{item.name}] if it certainly can't run.",
             )
         elif not any(_is_at(where, item.addresses) for where in closed):
             yield Refusal(
                 "MASTER_UNPROBED",
-                "No address of the master {0} ({1}) could be probed, so it may still run.".format(item.name, ", ".join(item.addresses) or "none is known"),
+                f"No address of the master {item.name} ({', '.join(item.addresses) or 'none is known'}) could be probed, so it may still run.",
                 f"Power it off for good, then set restore_quorum_fenced=[{item.name}].",
             )
 

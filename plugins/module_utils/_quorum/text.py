@@ -53,8 +53,8 @@ def _lines(plan: Plan, survivors: t.Sequence[Survivor], others: t.Sequence[Other
     if plan.journal.get("snapshot"):
         yield ""
         yield (
-            "LOST FOR GOOD: what was written after {0}. The cluster believes in pods and volumes as they were then; restart kubelet on every node "
-            "afterwards, and what watches the API.".format(plan.journal["snapshot"]["taken"])
+            f"LOST FOR GOOD: what was written after {plan.journal['snapshot']['taken']}. The cluster believes in pods and volumes as they were then; restart "
+            "kubelet on every node afterwards, and what watches the API."
         )
         for item in survivors:
             if item.data and wish.snapshot and item.data.revision > wish.snapshot.revision:
@@ -73,9 +73,9 @@ def _found(plan: Plan, survivors: t.Sequence[Survivor], others: t.Sequence[Other
         if not item.host.reachable:
             continue
         data = item.data
-        told = f"revision {data.revision}, raft term {data.term}, index {data.commit}" if data else item.error
+        state = f"revision {data.revision}, raft term {data.term}, index {data.commit}" if data else item.error
         newest = ": chosen, since it has committed the most" if plan.executor.host == item.host.name and len(survivors) > 1 and data else ""
-        yield f"Survivor:  {item.host.name}: {told}{newest}"
+        yield f"Survivor:  {item.host.name}: {state}{newest}"
     for other in others:
         silent = (
             "fenced by restore_quorum_fenced"
@@ -86,7 +86,7 @@ def _found(plan: Plan, survivors: t.Sequence[Survivor], others: t.Sequence[Other
             if not plan.refusals
             else "not judged"
         )
-        yield "Other:     {0} ({1}), member {2}: {3}".format(other.name, ", ".join(other.addresses) or "address unknown", other.member_id, silent)
+        yield f"Other:     {other.name} ({', '.join(other.addresses) or 'address unknown'}), member {other.member_id}: {silent}"
 
 
 def _answers(plan: Plan, other: Other) -> bool:
@@ -105,7 +105,7 @@ def finished(journal: t.Mapping[str, t.Any], wish: Wish, members: t.Sequence[Mem
     """The next steps after a restoration; none once other `members` have joined. Commands are never wrapped, so that they can be copied."""
     host, lost = journal["host"], [*(item["name"] for item in journal["others"]), *journal["parked"]]
     if len(members) > 1:
-        yield "NOTHING TO DO: etcd has its quorum, with {0} members: {1}".format(len(members), ", ".join(item.name for item in members))
+        yield f"NOTHING TO DO: etcd has its quorum, with {len(members)} members: {', '.join(item.name for item in members)}"
         return
     yield from fit("DONE: etcd has its quorum again, with one member, that of {host}, from {source}".format(**journal))
     if not lost:
@@ -129,4 +129,4 @@ def finished(journal: t.Mapping[str, t.Any], wish: Wish, members: t.Sequence[Mem
 
 def _names(others: t.Sequence[Other]) -> str:
     names = [item.name for item in others]
-    return names[0] if len(names) == 1 else "{0} and {1}".format(", ".join(names[:-1]), names[-1])
+    return names[0] if len(names) == 1 else f"{', '.join(names[:-1])} and {names[-1]}"

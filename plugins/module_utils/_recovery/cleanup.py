@@ -35,7 +35,7 @@ def clear(
             item["name"]
             for item in found["helper_pods"]
             # No grace period: the node is gone, so no kubelet can confirm the termination of these pods, which never ran.
-            if _deleted(api, "namespaces/{0}/pods".format(item["namespace"]), item, grace=0)
+            if _deleted(api, f"namespaces/{item['namespace']}/pods", item, grace=0)
         ]
         volumes += [name for name in gone_volumes if name not in volumes]
         pods += [name for name in gone_pods if name not in pods]
@@ -50,7 +50,7 @@ def clear(
 def _deleted(api: KubeApi, resource: str, item: Json, grace: t.Optional[int] = None) -> bool:
     """Whether an object was deleted now; one that changed meanwhile is read again."""
     try:
-        return api.delete("/api/v1/{0}/{1}".format(resource, item["name"]), uid=item["uid"], grace=grace)
+        return api.delete(f"/api/v1/{resource}/{item['name']}", uid=item["uid"], grace=grace)
     except ObjectChanged:
         return False
 
@@ -95,6 +95,6 @@ def survey(api: KubeApi, *, lost: Lost, claims: t.Sequence[Json]) -> Json:
         "deletable": [item for item in volumes if item["act"] == "delete"],
         "held": held,
         "settled": not any(item["act"] == "wait" for item in volumes),
-        "msg": "; ".join("{0}: {1}".format(item["name"], item["reason"]) for item in held),
+        "msg": "; ".join(f"{item['name']}: {item['reason']}" for item in held),
         "helper_pods": [{"namespace": pod.namespace, "name": pod.name, "uid": pod.uid, "phase": pod.phase, "node": pod.node} for pod in stale],
     }

@@ -42,7 +42,7 @@ def check_claim(claim: Json, *, owned: bool = False) -> None:
         owner = claim.get("owner") or {}
         lacks += ["owner." + key for key in ("kind", "name") if not owner.get(key)]
     if lacks:
-        raise HaError("an entry of 'claims' lacks {0}: {1}".format(", ".join(lacks), claim.get("name")))
+        raise HaError(f"an entry of 'claims' lacks {', '.join(lacks)}: {claim.get('name')}")
 
 
 def target_from(claim: Json, params: Json) -> LostClaim:
@@ -50,7 +50,7 @@ def target_from(claim: Json, params: Json) -> LostClaim:
     check_claim(claim, owned=True)
     owner = claim["owner"]
     if owner["kind"] not in _PLURAL:
-        raise HaError("the claim {0} belongs to {1}, not to one of {2}".format(claim["name"], owner["kind"], ", ".join(_PLURAL)))
+        raise HaError(f"the claim {claim['name']} belongs to {owner['kind']}, not to one of {', '.join(_PLURAL)}")
     return LostClaim(
         namespace=claim["namespace"],
         claim=claim["name"],
@@ -115,13 +115,13 @@ def recovered(api: KubeApi, target: Json) -> Json:
     label = qualified(target["namespace"], target["name"])
     claim = claim_of(api, target["namespace"], target["name"])
     if claim is not None and claim.uid == target["uid"] and claim.pv_name != target["pv_name"]:
-        raise HaError("{0} is bound to '{1}', not to {2} as planned. Run again, to make a new plan".format(label, claim.pv_name, target["pv_name"]))
+        raise HaError(f"{label} is bound to '{claim.pv_name}', not to {target['pv_name']} as planned. Run again, to make a new plan")
     now = None if claim is None else {"uid": claim.uid, "volume": claim.pv_name, "phase": claim.phase or "not set"}
     verdict = hooked(target, now)
     remedy = "" if verdict["ok"] else ". It must be gone, or recreated and bound"
     return {
         **verdict,
-        "msg": "{0} {1}{2}".format(label, verdict["reason"], remedy),
+        "msg": f"{label} {verdict['reason']}{remedy}",
         "claim": {
             "namespace": target["namespace"],
             "name": target["name"],

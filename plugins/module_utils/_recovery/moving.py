@@ -20,7 +20,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._recovery.pure.models
 
 VOLUMES = "/api/v1/persistentvolumes"
 _PAUSE = 0.3
-# Somebody else changed the object, or a disruption budget does not allow the eviction now: it is looked at again.
+# The object has changed, or a disruption budget forbids the eviction for now. The next round reads it again.
 _AGAIN = (404, 409, 429)
 
 
@@ -30,25 +30,25 @@ def advance(api: KubeApi, moves: t.Sequence[Move], *, state: str, leaving: str, 
     # The claims whose pod was deleted here, and is not there again yet.
     without: t.Set[str] = set()
     while True:
-        acted, open_ones, told = False, 0, []
+        acted, open_ones, lines = False, 0, []
         for move in moves:
             found = _read(api, move)
             action = _next(state, move, found, leaving)
             if found.pods:
                 without.discard(move.uid)
             elif move.uid in without:
-                action = wait("its pod is made anew")
+                action = wait("its pod is being recreated")
             if action.kind == "delete_pod":
                 without.add(move.uid)
-            told.append("{0}: {1}{2}".format(qualified(move.namespace, move.name), action.reason, " " + action.remedy if action.remedy else ""))
+            lines.append(f"{qualified(move.namespace, move.name)}: {action.reason}{' ' + action.remedy if action.remedy else ''}")
             if action.kind == "refuse":
-                return {"changed": changed or acted, "ended": True, "refused": True, "msg": told[-1]}
+                return {"changed": changed or acted, "ended": True, "refused": True, "msg": lines[-1]}
             open_ones += action.kind != "done"
             if action.kind not in ("done", "wait"):
                 acted = _act(api, move, found, action, leaving=leaving, replacement=replacement) or acted
         changed = changed or acted
         if not open_ones or time.monotonic() >= until:
-            return {"changed": changed, "ended": not open_ones, "refused": False, "msg": "; ".join(told)}
+            return {"changed": changed, "ended": not open_ones, "refused": False, "msg": "; ".join(lines)}
         time.sleep(0 if acted else _PAUSE)
 
 
@@ -63,7 +63,7 @@ def _claims(move: Move) -> str:
 
 
 def _read(api: KubeApi, move: Move) -> handover.Found:
-    """The claim first: an older claim with a newer pod can only lead to waiting."""
+    """Read the objects of a move. The claim comes first: an older claim with a newer pod can only lead to waiting."""
     claim = api.get(f"{_claims(move)}/{move.name}")
     old = api.get(f"{VOLUMES}/{move.pv_name}")
     pods = Mounts((), api.items(f"/api/v1/namespaces/{move.namespace}/pods")).of(move.namespace, move.name)

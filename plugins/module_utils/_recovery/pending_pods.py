@@ -19,7 +19,7 @@ def reasons(api: KubeApi, node: str) -> str:
         pods = api.items("/api/v1/pods", fieldSelector=f"spec.nodeName={node},status.phase=Pending")
         found = [text for text in (_warning(api, pod) for pod in pods if _is_stuck(pod, node)) if text]
     except HaError:
-        # It is only for the message of a wait.
+        # The events only serve the message of a wait.
         return ""
     more = len(found) - _SHOWN
     return "; ".join(found[:_SHOWN]) + (f" and {more} more" if more > 0 else "")
@@ -32,14 +32,14 @@ def _is_stuck(pod: Json, node: str) -> bool:
 
 def _warning(api: KubeApi, pod: Json) -> str:
     meta = pod["metadata"]
-    events = api.items("/api/v1/namespaces/{0}/events".format(meta["namespace"]), fieldSelector="involvedObject.uid={0},type=Warning".format(meta["uid"]))
-    # Those of the scheduler are of the time before the pod had a node.
+    events = api.items(f"/api/v1/namespaces/{meta['namespace']}/events", fieldSelector=f"involvedObject.uid={meta['uid']},type=Warning")
+    # The scheduler's events are outdated once the pod has a node.
     warnings = [item for item in events if item.get("message") and item.get("reason") != "FailedScheduling"]
     newest = max(warnings, key=_time, default=None)
     if newest is None:
         return ""
-    text = printable(" ".join("{0}: {1}".format(newest.get("reason") or "Warning", newest["message"]).split()))
-    return "{0}: {1}".format(qualified(meta["namespace"], meta["name"]), text[:_LENGTH].rstrip("."))
+    text = printable(" ".join(f"{newest.get('reason') or 'Warning'}: {newest['message']}".split()))
+    return f"{qualified(meta['namespace'], meta['name'])}: {text[:_LENGTH].rstrip('.')}"
 
 
 def _time(event: Json) -> str:

@@ -32,16 +32,16 @@ def with_outcome(claim: ClaimPlan, recovery: Json) -> Json:
 
 def _healed(minio: Json) -> t.Iterator[str]:
     if minio.get("converged"):
-        yield "every drive of {0} is online and healed".format(minio.get("group"))
+        yield f"every drive of {minio.get('group')} is online and healed"
     scan, readback = minio.get("scan") or {}, minio.get("readback") or {}
     before, after = minio.get("proof_before") or {}, minio.get("proof") or {}
     if before:
-        yield "before the last drive was replaced: {0}".format(before["permitted"]["reason"])
+        yield f"before the last drive was replaced: {before['permitted']['reason']}"
     if after:
-        yield "after the heal: {0}; {1} of them lack a part on some drive".format(after["permitted"]["reason"], after["incomplete_count"])
+        yield f"after the heal: {after['permitted']['reason']}; {after['incomplete_count']} of them lack a part on some drive"
     if scan.get("objects") is not None:
-        yield "{0} objects scanned, {1} incomplete".format(scan["objects"], scan.get("incomplete", 0))
+        yield f"{scan['objects']} objects scanned, {scan.get('incomplete', 0)} incomplete"
     if readback.get("objects") is not None:
-        yield "{0} objects read back, {1} failed".format(readback["objects"], readback.get("failed", 0))
+        yield f"{readback['objects']} objects read back, {readback.get('failed', 0)} failed"
     if minio.get("buckets_before") and not minio.get("fewer"):
         yield "no bucket has fewer objects than before"

@@ -45,7 +45,7 @@ def _plane(heading: str, plane: Json, data: t.Optional[Json] = None, *, planned:
         element("h3", heading),
         *vip,
         element("ul", *machines, cls="machines"),
-        element("p", "and {0} other Node{1}".format(workers, "" if workers == 1 else "s") if workers else "", cls="quiet"),
+        element("p", f"and {workers} other Node{'' if workers == 1 else 's'}" if workers else "", cls="quiet"),
         cls="plane planned" if planned else "plane",
     )
 
@@ -56,7 +56,7 @@ def _machine(item: Json, *, is_new: bool) -> Markup:
     if member:
         etcd = element(
             "p",
-            "etcd {0}, ".format("learner" if member["learner"] else "voter"),
+            f"etcd {'learner' if member['learner'] else 'voter'}, ",
             element("strong", "healthy", cls="good") if member["healthy"] else element("strong", "no answer", cls="bad"),
         )
     else:

@@ -61,11 +61,11 @@ def _lines(drill: Drill, summary: str, join_state: str) -> t.Iterator[str]:
         yield from fit(f"     -> {task.remedy}", indent=8)
     for master in drill.masters:
         yield ""
-        yield from fit("{0} holds {1}.".format(master.name, ", ".join(master.holds) or "nothing that is missed"))
+        yield from fit(f"{master.name} holds {', '.join(master.holds) or 'nothing that is missed'}.")
         for left in master.left:
             yield from fit(f"  without it  {left}", indent=14)
         if master.approve:
-            yield from fit("  at night    approve the loss of {0} by name (replace_master_discard)".format(", ".join(master.approve)), indent=14)
+            yield from fit(f"  at night    approve the loss of {', '.join(master.approve)} by name (replace_master_discard)", indent=14)
 
 
 def _row(*cells: str) -> t.Iterator[str]:
@@ -87,9 +87,9 @@ def _measured(measured: t.Mapping[str, t.Any]) -> str:
 
 
 def _whose(task: Task) -> str:
-    """Not every master, and not one that the sentence names."""
+    """The masters to name, unless the task concerns all of them or its sentence names them."""
     named = [name for name in task.masters if name not in task.observed]
-    return "{0}: ".format(", ".join(named)) if named else ""
+    return f"{', '.join(named)}: " if named else ""
 
 
 # The page.

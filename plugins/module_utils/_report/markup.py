@@ -23,9 +23,7 @@ def escape(text: t.Any) -> Markup:
 def element(tag: str, *content: t.Any, **attributes: t.Any) -> Markup:
     """One element. `cls` is its class; other attributes keep their names, with '-' for '_'."""
     names = {"cls": "class"}
-    given = "".join(
-        ' {0}="{1}"'.format(names.get(name, name.replace("_", "-")), escape(value)) for name, value in attributes.items() if value not in ("", None)
-    )
+    given = "".join(f' {names.get(name, name.replace("_", "-"))}="{escape(value)}"' for name, value in attributes.items() if value not in ("", None))
     return Markup(f"<{tag}{given}>{join(content)}</{tag}>")
 
 

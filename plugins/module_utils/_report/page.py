@@ -29,7 +29,7 @@ _BACKUP = (
 def page(data: Json) -> str:
     """Return the page. `data` is report.json."""
     lost = (data["lost"] or {}).get("name") or "the node"
-    title = "Replacement of {0}: {1}".format(lost, _WORDS[data["outcome"]])
+    title = f"Replacement of {lost}: {_WORDS[data['outcome']]}"
     return document(title, [_outcome(data), *_sections(data)])
 
 
@@ -111,18 +111,18 @@ def _refusal(item: Json) -> Markup:
 
 def _check(item: Json) -> Markup:
     word = element("strong", "ok" if item["ok"] else "FAILED", cls="good" if item["ok"] else "bad")
-    return element("div", word, " {0}: {1}".format(item["name"], item["observed"]), cls="card")
+    return element("div", word, f" {item['name']}: {item['observed']}", cls="card")
 
 
 def _claim(item: Json, done: bool) -> Markup:
     new = item["new"]
     left = item["policy"] in ("ignore", "refuse")
-    old = "{0}{1}".format(item["pv_name"], ", kept (Retain)" if item["reclaim_policy"] == "Retain" else "")
+    old = f"{item['pv_name']}{', kept (Retain)' if item['reclaim_policy'] == 'Retain' else ''}"
     proof = "; ".join(item["proof"])
     lost = item["loses"] or ("all its data" if item["policy"] in ("discard", "refuse") else "")
     return element(
         "div",
-        element("h3", qualified(item["namespace"], item["name"]), element("span", " {0}, {1}".format(item["policy"], human(item["size_bytes"])), cls="quiet")),
+        element("h3", qualified(item["namespace"], item["name"]), element("span", f" {item['policy']}, {human(item['size_bytes'])}", cls="quiet")),
         _facts(
             (
                 ("why", item["reason"]),

@@ -22,9 +22,7 @@ def text(data: Json, claims: t.Sequence[ClaimPlan]) -> t.Iterator[str]:
     backup = data["backup"]
     if backup:
         yield ""
-        yield "etcd snapshot: {0} on {1}, revision {2}; a copy is {3}".format(
-            backup.get("path"), backup.get("host"), revision(backup), backup.get("controller_path")
-        )
+        yield f"etcd snapshot: {backup.get('path')} on {backup.get('host')}, revision {revision(backup)}; a copy is {backup.get('controller_path')}"
     if claims:
         yield ""
         yield f"Claims that were on {lost}:"
@@ -47,7 +45,7 @@ def text(data: Json, claims: t.Sequence[ClaimPlan]) -> t.Iterator[str]:
 def _outcome(data: Json, lost: str) -> t.Iterator[str]:
     outcome = data["outcome"]
     if outcome == "done":
-        yield "DONE: {0} was replaced by {1}".format(lost, data["replacement"]["name"])
+        yield f"DONE: {lost} was replaced by {data['replacement']['name']}"
     elif outcome == "open":
         yield f"OPEN: {lost} is not replaced yet, or the replacement is not proven"
     elif outcome == "refused":
@@ -55,7 +53,7 @@ def _outcome(data: Json, lost: str) -> t.Iterator[str]:
     else:
         yield f"STOPPED: {lost} is not replaced yet"
         if not data["refusals"]:
-            yield "  {0}".format(data["failure"])
+            yield f"  {data['failure']}"
     for refusal in data["refusals"]:
         yield "  [{code}] {observed}".format(**refusal)
         yield "      -> {remedy}".format(**refusal)
@@ -66,7 +64,7 @@ def _outcome(data: Json, lost: str) -> t.Iterator[str]:
 def revision(backup: Json) -> str:
     """The revision of the snapshot. Where no program reads that of the file, it has at least the store's of just before."""
     read = backup.get("revision_read", True)
-    return "{0}{1}".format(backup.get("revision"), "" if read else " or newer, proven by size and hash alone")
+    return f"{backup.get('revision')}{'' if read else ' or newer, proven by size and hash alone'}"
 
 
 def _phases(data: Json, *, done: bool) -> t.Iterator[str]:
@@ -74,6 +72,6 @@ def _phases(data: Json, *, done: bool) -> t.Iterator[str]:
         waited = sum(wait["seconds"] for wait in item["waits"])
         yield "  {0:<18} {1}{2}".format(
             item["phase"],
-            ("interrupted" if done else "not finished") if item["seconds"] is None else "{0} s".format(item["seconds"]),
+            ("interrupted" if done else "not finished") if item["seconds"] is None else f"{item['seconds']} s",
             f", {waited} s of them waiting for the cluster" if waited and item["seconds"] is not None else "",
         )

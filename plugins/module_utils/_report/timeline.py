@@ -38,7 +38,7 @@ def _waited(item: Json) -> int:
 def _row(item: Json, before: int, total: int, *, done: bool) -> Markup:
     seconds, waited = item["seconds"], _waited(item)
     took = ("interrupted" if done else "not finished") if seconds is None else duration(seconds)
-    waits = ", ".join("{0} {1}".format(wait["what"], duration(wait["seconds"])) for wait in item["waits"])
+    waits = ", ".join(f"{wait['what']} {duration(wait['seconds'])}" for wait in item["waits"])
     bar = []
     for kind, part in (("own", (seconds or 0) - waited), ("wait", waited)):
         if part:
@@ -47,6 +47,6 @@ def _row(item: Json, before: int, total: int, *, done: bool) -> Markup:
     return element(
         "li",
         element("div", element("strong", item["phase"]), element("span", took), cls="row"),
-        element("div", gap, *bar, cls="bar", role="img", aria_label="{0}: {1}".format(item["phase"], took)),
+        element("div", gap, *bar, cls="bar", role="img", aria_label=f"{item['phase']}: {took}"),
         element("div", "waited for: " + waits, cls="quiet") if waits else "",
     )

@@ -66,11 +66,9 @@ def carriers(reports: t.Mapping[str, Json]) -> t.List[str]:
 
 def not_alone(reports: t.Mapping[str, Json], *, address: str, wanted: str) -> str:
     """Why `wanted` is not proven to be the only holder of the VIP; empty if it is. A host that did not answer may carry the VIP."""
-    silent = ["{0} ({1})".format(name, report.get("error")) for name, report in reports.items() if "holds" not in report]
+    silent = [f"{name} ({report.get('error')})" for name, report in reports.items() if "holds" not in report]
     if silent:
-        return "These hosts may carry the VIP {0}, since they did not answer: {1}. Repair the connection to them, then run again.".format(
-            address, ", ".join(silent)
-        )
+        return f"These hosts may carry the VIP {address}, since they did not answer: {', '.join(silent)}. Repair the connection to them, then run again."
     found = carriers(reports)
     if not wanted or found != [wanted]:
         text = "The VIP {0} must be carried by {1} alone, but is carried by: {2}. Check keepalived on these hosts, then run again."
@@ -82,8 +80,8 @@ def unanswered(answers: t.Mapping[str, Json], *, address: str) -> str:
     """Why the API is not proven to answer at the VIP; empty if it does. `answers` are results of the module https_probe, by the querying host."""
     wrong = {name: result for name, result in answers.items() if result.get("status") != 200}
     if not answers or wrong:
-        failed = ["{0}: {1}".format(name, result.get("msg") or "no answer") for name, result in wrong.items()]
-        return "The API does not answer at the VIP {0}. {1}".format(address, "; ".join(failed) or "No host queried it.")
+        failed = [f"{name}: {result.get('msg') or 'no answer'}" for name, result in wrong.items()]
+        return f"The API does not answer at the VIP {address}. {'; '.join(failed) or 'No host queried it.'}"
     return ""
 
 
@@ -111,14 +109,14 @@ def choose_promotion(hosts: t.Sequence[Host], holders: t.Sequence[str]) -> str:
     if differing:
         raise Unsafe(
             "VIP_IDENTITY_DIFFERS",
-            "the keepalived manifests of {0} differ in VIP, router ID or password.".format(", ".join(differing)),
+            f"the keepalived manifests of {', '.join(differing)} differ in VIP, router ID or password.",
             "Each host would take the VIP. Make these values equal on all hosts first.",
         )
     named = masters(hosts)
     if len(named) > 1:
         raise Unsafe(
             "VIP_TWO_MASTERS",
-            "the keepalived manifests of {0} all say MASTER.".format(", ".join(named)),
+            f"the keepalived manifests of {', '.join(named)} all say MASTER.",
             f"Make all but one of them BACKUP with priority {BACKUP_PRIORITY} first.",
         )
     if named:
@@ -126,7 +124,7 @@ def choose_promotion(hosts: t.Sequence[Host], holders: t.Sequence[str]) -> str:
         if rivals:
             raise Unsafe(
                 "VIP_PRIORITY",
-                "{0} is MASTER with priority {1}, but the priority of {2} is not lower.".format(named[0], found[named[0]].priority, ", ".join(rivals)),
+                f"{named[0]} is MASTER with priority {found[named[0]].priority}, but the priority of {', '.join(rivals)} is not lower.",
                 f"Set the priority of the other hosts to {BACKUP_PRIORITY} first; only one host may have the highest priority.",
             )
         return ""
@@ -146,7 +144,7 @@ def promotion_priority(hosts: t.Sequence[Host], chosen: str) -> int:
         highest = sorted(name for name, value in others.items() if value >= HIGHEST_PRIORITY)
         raise Unsafe(
             "VIP_PRIORITY",
-            "{0} must become MASTER, but no priority is higher than that of {1}.".format(chosen, ", ".join(highest)),
+            f"{chosen} must become MASTER, but no priority is higher than that of {', '.join(highest)}.",
             f"Set the priority of the other hosts to {BACKUP_PRIORITY} first; only one host may have the highest priority.",
         )
     return priority
@@ -156,14 +154,14 @@ def _host(name: str, report: Json, *, address: str) -> Host:
     if not report.get("keepalived"):
         raise Unsafe(
             "VIP_MANIFEST",
-            "the keepalived manifest of {0} can't be used: {1}.".format(name, report.get("error") or "it was not read"),
+            f"the keepalived manifest of {name} can't be used: {report.get('error') or 'it was not read'}.",
             "Repair it first, with the values of another survivor's manifest.",
         )
     keepalived = from_json(Keepalived, report["keepalived"])
     if address not in keepalived.vips:
         raise Unsafe(
             "VIP_ADDRESS",
-            "the keepalived manifest of {0} is for {1}, not for {2}.".format(name, ", ".join(keepalived.vips), address),
+            f"the keepalived manifest of {name} is for {', '.join(keepalived.vips)}, not for {address}.",
             "Check the VIP of this cluster and repair the manifest.",
         )
     return Host(name=name, role="survivor", reachable=True, keepalived=keepalived)

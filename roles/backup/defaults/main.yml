@@ -20,7 +20,7 @@ ha_plan:
     host: "{{ backup_executor or undef(hint='The role backup needs ha_plan, or backup_executor.') }}"
     name: "{{ backup_executor_node.name | default(undef(hint='The role backup needs ha_plan, or backup_executor_node.name.')) }}"
     ip: "{{ backup_executor_node.ip | default(undef(hint='The role backup needs ha_plan, or backup_executor_node.ip.')) }}"
-  # Its UID is that of its Node in the dump.
+  # The role takes the UID from the Node in the dump.
   lost: {name: "{{ backup_lost or undef(hint='The role backup needs ha_plan, or backup_lost.') }}"}
   backup: "{{ backup_objects }}"
 ha_connection:

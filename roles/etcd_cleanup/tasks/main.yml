@@ -8,7 +8,7 @@
   vars:
     __etcd_cleanup_permit: "{{ ha_plan | cloudpods.ha.permit('etcd_cleanup', ha_backup) }}"
 
-# K3s ends with its member, would be started anew, and might join again.
+# K3s ends with its member, would be restarted, and might join again.
 - name: Stop K3s on the machine that leaves, if etcd can do without it
   when: ha_plan.leaving | default('') | length > 0 and ha_connection.provider == 'k3s' and ha_plan.member_id | length > 0
   become: true

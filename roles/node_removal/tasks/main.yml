@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Before a host is named, which a refused plan does not have.
+# A refused plan names no host, so the role checks before it delegates.
 - name: Assert that the plan and a proven backup permit this phase
   ansible.builtin.assert:
     that: __node_removal_permit.ok
@@ -22,7 +22,7 @@
       notice_timeout: "{{ node_removal_notice_timeout }}"
       timeout: "{{ node_removal_timeout }}"
       delay: "{{ node_removal_delay }}"
-  # From there it probes the lost machine and reads etcd.
+  # The phase probes the lost machine and reads etcd from this survivor.
   delegate_to: "{{ ha_plan.executor.host }}"
   become: true
   register: __node_removal_done

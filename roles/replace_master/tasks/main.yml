@@ -2,7 +2,7 @@
 ---
 - name: Check the settings
   cloudpods.ha.settings:
-    # Only who looks may leave out who is lost.
+    # Only a read-only playbook may omit the lost node.
     every_master: "{{ __replace_master_looks | default(false) }}"
   register: __replace_master_checked
 
@@ -17,7 +17,7 @@
     replace_master_settings: "{{ __replace_master_checked.settings | combine(__replace_master_hidden.settings) }}"
   no_log: true
 
-# Its variables must not be those that group_vars give to the hosts of the cluster.
+# These variables override what group_vars give to the hosts of the cluster.
 - name: Add the controller as the host that cleans up
   ansible.builtin.add_host:
     name: cloudpods_ha_cleanup

@@ -8,7 +8,7 @@
   vars:
     __retire_permit: "{{ ha_plan | cloudpods.ha.permit('retire', ha_backup) }}"
 
-# Also that of a run that was killed when the last volume had moved.
+# A run that was killed after the last volume had moved has left its key.
 - name: "leave | Take away what let the replacement copy volumes"
   ansible.builtin.include_role:
     name: cloudpods.ha.volume_move

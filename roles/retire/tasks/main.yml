@@ -97,7 +97,7 @@
       ansible.builtin.set_fact:
         retire_result: "{{ __retire_done.result }}"
   always:
-    # Also the lock of a run that was killed after its last act. A replacement keeps its own.
+    # This covers the lock of a run that was killed after its last act. A replacement keeps its own.
     - name: Release the lock
       cloudpods.ha.cluster_lock:
         kubeconfig: "{{ __retire_kept.path }}"

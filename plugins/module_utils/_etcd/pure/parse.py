@@ -67,7 +67,7 @@ def alarms(answer: Json) -> t.Tuple[str, ...]:
     found = []
     for item in answer.get("alarms") or []:
         kind = item.get("alarm", 0)
-        found.append("{0} on {1}".format(_ALARMS.get(kind, str(kind)), hex_id(item.get("memberID", 0))))
+        found.append(f"{_ALARMS.get(kind, str(kind))} on {hex_id(item.get('memberID', 0))}")
     return tuple(found)
 
 

@@ -67,9 +67,7 @@ def describe(member: Member) -> str:
     """Describe a member in one line."""
     state = "healthy" if member.healthy else f"not healthy: {member.error}" if member.error else "not healthy"
     part = "learner" if member.learner else "voter"
-    return "{0} {1} {2}, {3}, {4}".format(
-        member.id, member.name or "(never started)", ",".join(member.peer_urls), part, state if member.started else "not started"
-    )
+    return f"{member.id} {member.name or '(never started)'} {','.join(member.peer_urls)}, {part}, {state if member.started else 'not started'}"
 
 
 def problems(etcd: Etcd, *, absent_id: str = "") -> t.Tuple[str, ...]:
@@ -79,7 +77,7 @@ def problems(etcd: Etcd, *, absent_id: str = "") -> t.Tuple[str, ...]:
     if etcd.error:
         return (etcd.error,)
     found = [
-        "Member {0}{1}.".format(describe(member), ", is still listed" if member.id == absent_id else "")
+        f"Member {describe(member)}{', is still listed' if member.id == absent_id else ''}."
         for member in etcd.members
         if member.id == absent_id or member.learner or not (member.started and member.healthy)
     ]
@@ -134,7 +132,7 @@ def standing(etcd: Etcd, *, ignored_id: str = "") -> t.Tuple[Refusal, ...]:
 
 
 def _unreadable(etcd: Etcd) -> Refusal:
-    observed = "The members of etcd could not be read: {0}.".format((etcd.error or "the list is empty").rstrip("."))
+    observed = f"The members of etcd could not be read: {(etcd.error or 'the list is empty').rstrip('.')}."
     return Refusal("ETCD_UNREADABLE", observed, "Restore access to etcd on a survivor, then run again.")
 
 
@@ -143,7 +141,7 @@ def _split(etcd: Etcd) -> t.Iterator[Refusal]:
     if len(clusters) > 1:
         yield Refusal(
             "ETCD_SPLIT",
-            "The members belong to different etcd clusters: {0}.".format(", ".join(clusters)),
+            f"The members belong to different etcd clusters: {', '.join(clusters)}.",
             "Find out which machine started a second cluster and stop it first.",
         )
 
@@ -157,7 +155,7 @@ def alarmed(alarms: t.Sequence[str], *, besides: str = "") -> Refusal:
     """The refusal for these alarms, each a text that names its kind. To disarm CORRUPT would hide that data differ."""
     return Refusal(
         "ETCD_ALARM",
-        "etcd has raised an alarm: {0}.{1}".format(", ".join(alarms), besides),
+        f"etcd has raised an alarm: {', '.join(alarms)}.{besides}",
         _MAKE_ROOM if all("NOSPACE" in item and "CORRUPT" not in item for item in alarms) else _DIFFER,
     )
 
@@ -166,13 +164,13 @@ def _target(etcd: Etcd, member: Member, target: MemberToRemove) -> t.Iterator[Re
     if member.id == etcd.executor_id or (member.name and member.name == etcd.executor):
         yield Refusal(
             "MEMBER_IS_EXECUTOR",
-            "Member {0} is the member of {1}, which would execute its own removal.".format(member.id, etcd.executor or "this host"),
+            f"Member {member.id} is the member of {etcd.executor or 'this host'}, which would execute its own removal.",
             "Run the removal on another survivor.",
         )
     if member.healthy and not target.living:
         yield Refusal(
             "MEMBER_HEALTHY",
-            "Member {0} ({1}) answers a linearizable read.".format(member.id, member.name or "no name"),
+            f"Member {member.id} ({member.name or 'no name'}) answers a linearizable read.",
             "Power the lost machine off, or name the machine that is really lost.",
         )
     difference = _difference(member, target)
@@ -213,7 +211,7 @@ def _difference(member: Member, target: MemberToRemove) -> str:
 
 
 def _unfinished(member: Member) -> t.Iterator[Refusal]:
-    where = "{0} at {1}".format(member.id, ",".join(member.peer_urls))
+    where = f"{member.id} at {','.join(member.peer_urls)}"
     if member.learner:
         yield Refusal(
             "MEMBER_LEARNER",

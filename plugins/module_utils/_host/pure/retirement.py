@@ -41,7 +41,7 @@ def decide(residue: Residue, *, nodes: t.Sequence[Node], etcd: Etcd, vip: str, c
     if len(found) > 1:
         raise Unsafe(
             "AMBIGUOUS_NODE",
-            "{0} matches several Nodes: {1}.".format(residue.hostname, ", ".join(sorted(node.name for node in found))),
+            f"{residue.hostname} matches several Nodes: {', '.join(sorted(node.name for node in found))}.",
             "Two machines share a name or an address. Correct that first.",
         )
     halfway = bool(residue.retired) and not residue.running
@@ -73,14 +73,14 @@ def _refuse_members(hostname: str, own: t.AbstractSet[str], etcd: Etcd, provider
     if etcd.error or not etcd.members:
         raise Unsafe(
             "ETCD_UNKNOWN",
-            "the etcd members could not be listed: {0}.".format((etcd.error or "the list is empty").rstrip(".")),
+            f"the etcd members could not be listed: {(etcd.error or 'the list is empty').rstrip('.')}.",
             "Without the member list it is unknown whether this machine is a member. Repair etcd first.",
         )
     for member in etcd.members:
         if provider.node_of_member(member.name) == hostname or _hosts(member) & own:
             raise Unsafe(
                 "CURRENT_MEMBER",
-                "{0} is the etcd member {1} ({2}).".format(hostname, member.name or member.id, ", ".join(member.peer_urls) or "no peer URL"),
+                f"{hostname} is the etcd member {member.name or member.id} ({', '.join(member.peer_urls) or 'no peer URL'}).",
                 f"A member is replaced with replace_master, never retired. {_UNTOUCHED}",
             )
 

@@ -44,11 +44,11 @@ def parse(secret: Json) -> Credential:
 
 
 def made_for(found: t.Iterable[Credential], description: str, *, before: t.Sequence[Json], made: t.Sequence[Json]) -> t.List[Credential]:
-    """Those of `found` that were made for the join with this description.
+    """The credentials in `found` that were made for the join with this description.
 
     `before` and `made` are {name, uid, version} of what was there before the join, and of what it made, as the journal has them. Certificates have no
     description: they are the join's if they are recorded as such, or, where it was killed before it recorded any, if they are not those of before.
-    Whoever uploads certificates again changes their version: those are not the join's any more.
+    A new upload changes the version of the certificates, which then no longer belong to the join.
     """
     known, old = {(item["uid"], item["version"]) for item in made}, {(item["uid"], item["version"]) for item in before}
     every = list(found)

@@ -152,13 +152,13 @@ def join_files(
     config.update({key: value for key, value in wanted.items() if value is not None and key.rstrip("+") not in _NO_OVERRIDE})
     for item in (found, config):
         if str(item.get("data-dir", K3S_DATA)).rstrip("/") != K3S_DATA:
-            raise HaError("the survivor's data-dir is {0}; only {1} is supported".format(item["data-dir"], K3S_DATA))
+            raise HaError(f"the survivor's data-dir is {item['data-dir']}; only {K3S_DATA} is supported")
     strange = [key for key in _UNSUPPORTED if _is_set(key, config.get(key))]
     if strange:
-        raise HaError("the setup of a server with the option {0} can't be copied".format(" and ".join(strange)))
+        raise HaError(f"the setup of a server with the option {' and '.join(strange)} can't be copied")
     other = [key for key in SHARED_OPTIONS if key in wanted and _shared(config, key) != _shared(found, key)]
     if other:
-        raise HaError("replace_master_k3s_config changes {0}, which all servers of a cluster share".format(" and ".join(other)))
+        raise HaError(f"replace_master_k3s_config changes {' and '.join(other)}, which all servers of a cluster share")
     config.update({"server": endpoint, "token": full_token(server["token"], server["ca"]), "node-ip": node_ip})
     config.update({"node-name": name} if name else {})
     return JoinFiles(
@@ -238,9 +238,7 @@ def _node_ip(survivor: Json, addresses: t.Sequence[str]) -> str:
     missing = [f"IPv{family}" for family in order if family not in by_family]
     if missing:
         raise HaError(
-            "the survivor's networks need an address of {0} too, which the new host does not have (it has {1})".format(
-                " and ".join(missing), ", ".join(addresses)
-            )
+            f"the survivor's networks need an address of {' and '.join(missing)} too, which the new host does not have (it has {', '.join(addresses)})"
         )
     return ",".join(by_family[family] for family in order)
 
@@ -256,7 +254,7 @@ def _check_environment(server: Json) -> None:
     for item in server.get("unit_drop_ins") or ():
         # systemd empties the list of commands first; else it would refuse the second one.
         if _STARTS.search(item["content"]) and not _RESETS.search(item["content"]):
-            raise HaError("{0} overrides the start command of the K3s unit, which can't be copied".format(item["path"]))
+            raise HaError(f"{item['path']} overrides the start command of the K3s unit, which can't be copied")
     for item in ({"path": "the unit of K3s", "content": server["unit"]}, *(server.get("unit_drop_ins") or ())):
         text = "\n".join(_ENVIRONMENT.findall(item["content"]))
         _refuse_variables(item["path"], text, _UNSUPPORTED_ENVIRONMENT | _NODE_ENVIRONMENT)
@@ -268,7 +266,7 @@ def _check_environment(server: Json) -> None:
 def _refuse_variables(path: str, text: str, names: t.Iterable[str]) -> None:
     found = [name for name in sorted(names) if re.search(rf"(?<!\w){name}\s*=", text)]
     if found:
-        raise HaError("{0} sets {1}, which can't be copied".format(path, " and ".join(found)))
+        raise HaError(f"{path} sets {' and '.join(found)}, which can't be copied")
 
 
 def _moved(key: str, value: t.Any, *, moves: t.Mapping[str, str], own_names: t.Sequence[str]) -> t.Any:

@@ -45,9 +45,9 @@ def failure(log: Json, stopped: Json, started: Json, secrets: t.Collection[str])
         reason = f"{reason}; starting it failed: {said}"
     # Only a successful module reports a state.
     if stopped.get("state") == "stopped" and not stopped.get("unreachable"):
-        return "{0}. K3s is stopped.".format(reason.rstrip("."))
+        return f"{reason.rstrip('.')}. K3s is stopped."
     end = hidden(str(stopped.get("msg") or "no reason given"), secrets)
-    return "{0}. K3s COULD NOT BE STOPPED and may go on trying to join: {1}".format(reason.rstrip("."), end)
+    return f"{reason.rstrip('.')}. K3s COULD NOT BE STOPPED and may go on trying to join: {end}"
 
 
 def why(log: str, secrets: t.Iterable[str]) -> str:
@@ -83,7 +83,7 @@ def _of_etcd(line: str) -> str:
     except (ValueError, KeyError, TypeError, RecursionError):
         return ""
     level = "fatal" if level in ("panic", "dpanic") or said == "server error" else level
-    text = "etcd: {0}".format(": ".join(str(part) for part in (said, entry.get("error")) if part))
+    text = f"etcd: {': '.join(str(part) for part in (said, entry.get('error')) if part)}"
     return f"level={level} msg={json.dumps(text, ensure_ascii=False)}"
 
 

@@ -31,11 +31,11 @@ def ready_to_join(etcd: Json, lost_nodes: Json, plan: Json) -> str:
     stays = bool(plan.get("leaving"))
     found = []
     if "resources" not in lost_nodes:
-        found.append("The Node {0} could not be read: {1}.".format(lost.get("name"), _reason(lost_nodes)))
+        found.append(f"The Node {lost.get('name')} could not be read: {_reason(lost_nodes)}.")
     for node in lost_nodes.get("resources") or []:
         # A replacement that has joined may have the lost node's name.
         if not stays and (not plan.get("joined") or node["metadata"].get("uid") == lost.get("uid")):
-            found.append("The Node {0} still exists.".format(lost.get("name")))
+            found.append(f"The Node {lost.get('name')} still exists.")
     again = bool(found)
     if "etcd" not in etcd:
         found.append(f"etcd could not be read: {_reason(etcd)}.")
@@ -58,7 +58,7 @@ def ready_to_join(etcd: Json, lost_nodes: Json, plan: Json) -> str:
     if not found:
         return ""
     remedy = "Run the earlier phases first (etcd_cleanup, node_removal)." if again else "Repair etcd and the API first, then run again."
-    return "The replacement can't join yet: {0} {1}".format(" ".join(dict.fromkeys(found)), remedy)
+    return f"The replacement can't join yet: {' '.join(dict.fromkeys(found))} {remedy}"
 
 
 def _voter(view: Etcd, plan: Json) -> t.Optional[Member]:
@@ -79,14 +79,14 @@ def survivors_wait(answer: Json, plan: Json) -> Json:
     lost = {(plan.get("lost") or {}).get("name"), *(plan.get("also_lost") or [])}
     late = [
         "{0} (last kubelet heartbeat {1})".format(
-            node["name"], "{0} s ago".format(node["lease_age_seconds"]) if node.get("lease_age_seconds") is not None else "at an unknown time"
+            node["name"], f"{node['lease_age_seconds']} s ago" if node.get("lease_age_seconds") is not None else "at an unknown time"
         )
         for node in answer["nodes"]
         if node.get("control_plane") and node["name"] not in lost and not node.get("ready")
     ]
     if not late or plan.get("joined"):
         return _wait(True, "Every survivor is Ready.")
-    return _wait(False, "These survivors are not Ready: {0}.".format(", ".join(late)))
+    return _wait(False, f"These survivors are not Ready: {', '.join(late)}.")
 
 
 def removed_wait(answer: Json, plan: Json) -> Json:
@@ -131,7 +131,7 @@ def node_wait(answer: Json, plan: Json, pods: t.Sequence[Json] = ()) -> Json:
         shown = ", ".join(filter(None, addresses)) or "no address"
         return _wait(False, f"The Node {name} has the address {shown}, not {ip}.", hopeless=True)
     said = printable(": ".join(filter(None, (ready.get("reason"), ready.get("message")))))
-    found = "The Node {0} is not Ready: {1}.".format(name, said.rstrip(".") or "kubelet reports no reason")
+    found = f"The Node {name} is not Ready: {said.rstrip('.') or 'kubelet reports no reason'}."
     if ready.get("status") == "Unknown":
         found += f" The kubelet of {host} has stopped reporting."
     if any(word.lower() in said.lower() for word in _CNI_WORDS):
@@ -149,7 +149,7 @@ def down_wait(answer: Json, plan: Json) -> Json:
     if "resources" not in answer:
         return _wait(False, f"The API does not answer: {_reason(answer)}.")
     ready = any(condition(node, "Ready").get("status") == "True" for node in answer["resources"] or [])
-    return _wait(not ready, "The Node {0} is {1}.".format(name, "still Ready" if ready else "not Ready"))
+    return _wait(not ready, f"The Node {name} is {'still Ready' if ready else 'not Ready'}.")
 
 
 def voter_wait(answer: Json, plan: Json) -> Json:
@@ -163,7 +163,7 @@ def voter_wait(answer: Json, plan: Json) -> Json:
     members = answer["etcd"].get("members") or []
     if any(_host(url) == ip for member in members for url in member.get("peer_urls") or []):
         return _wait(True, f"The member at {ip} is a healthy voter.")
-    return _wait(False, "etcd lists no member at {0}: {1}.".format(ip, "; ".join(answer.get("lines") or ["none"])))
+    return _wait(False, f"etcd lists no member at {ip}: {'; '.join(answer.get('lines') or ['none'])}.")
 
 
 def voter_condition_wait(answer: Json, _plan: Json) -> Json:
@@ -180,11 +180,11 @@ def host_wait(answer: Json, plan: Json) -> Json:
     if not host:
         return _wait(False, f"{name} could not be read: {_reason(answer)}.")
     states = [
-        "its {0} reports: {1}".format(part, printable(host.get(key) or "").rstrip(".") or "nothing")
+        f"its {part} reports: {printable(host.get(key) or '').rstrip('.') or 'nothing'}"
         for part, key in (("API server", "api_ready"), ("etcd", "etcd_health"))
         if host.get(key) != "ok"
     ]
-    return _wait(not states, "{0} is not ready: {1}.".format(name, "; ".join(states)) if states else "API server and etcd are ready.")
+    return _wait(not states, f"{name} is not ready: {'; '.join(states)}." if states else "API server and etcd are ready.")
 
 
 WAITS: t.Mapping[str, t.Callable[..., Json]] = {
@@ -220,12 +220,12 @@ def _trouble(pod: Json, node: str) -> str:
         said = condition(pod, "PodScheduled")
         if spec.get("nodeName") or node not in affine(spec) or said.get("status") != "False":
             return ""
-        return "{0} is not scheduled: {1}".format(name, printable(said.get("message") or said.get("reason") or "no reason"))
+        return f"{name} is not scheduled: {printable(said.get('message') or said.get('reason') or 'no reason')}"
     for item in (*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])):
         waiting = (item.get("state") or {}).get("waiting") or {}
         if waiting and waiting.get("reason") != "PodInitializing":
             said_why = printable(": ".join(filter(None, (waiting.get("reason"), waiting.get("message")))), 200)
-            return "{0}: {1}".format(name, said_why or "waiting")
+            return f"{name}: {said_why or 'waiting'}"
     return f"{name}: Pending" if status.get("phase") == "Pending" else ""
 
 

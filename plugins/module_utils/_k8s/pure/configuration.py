@@ -29,7 +29,7 @@ def kubeconfig_server(text: str) -> str:
 
 
 def api_endpoints(text: str) -> t.Dict[str, str]:
-    """ADDRESS:PORT of each API server in a ClusterStatus of kubeadm, by the name of its Node. Empty if the text is none."""
+    """ADDRESS:PORT of each API server in a ClusterStatus of kubeadm, by the name of its Node. Empty for any other text."""
     try:
         found = yaml.safe_load(text)["apiEndpoints"] or {}
         return {str(name): host_port(address(one["advertiseAddress"]), int(one["bindPort"])) for name, one in found.items()}
@@ -110,7 +110,7 @@ def _leaves(path: str, value: t.Any) -> t.Iterator[t.Tuple[str, str]]:
     if isinstance(value, dict):
         # A list of {name, value} since v1beta4.
         if set(value) == {"name", "value"}:
-            yield "{0}.{1}".format(path, value["name"]), str(value["value"])
+            yield f"{path}.{value['name']}", str(value["value"])
             return
         for key, item in value.items():
             if key not in _NO_HOSTS:

@@ -1,4 +1,4 @@
-"""Makes the objects with which a claim gets the copy of its volume: a volume that is reserved for it, and the claim anew. Pure.
+"""Makes the objects with which a claim gets the copy of its volume: a volume that is reserved for it, and the new claim. Pure.
 
 The volume of the copy keeps what is needed to go on, as an annotation, until the claim has it: a run may be killed between any two writes, and the machine
 with the old volume may be gone by then.

@@ -59,7 +59,7 @@ def name(lost: str) -> str:
 
 def parse(configmap: Json) -> Json:
     """The journal of an earlier run in today's shape, with its `version`. Raises Unsafe for an unreadable one: it is never an empty journal."""
-    where = "{0}/{1}".format(NAMESPACE, configmap["metadata"]["name"])
+    where = f"{NAMESPACE}/{configmap['metadata']['name']}"
     try:
         state = json.loads((configmap.get("data") or {})["state"])
     except (KeyError, TypeError, ValueError, RecursionError):

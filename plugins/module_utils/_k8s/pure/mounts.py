@@ -63,8 +63,7 @@ def _stems(workload: Json) -> t.List[Key]:
     """Namespace and name of a StatefulSet's claims, without the ordinal."""
     meta = workload["metadata"]
     return [
-        (meta["namespace"], "{0}-{1}".format(template["metadata"]["name"], meta["name"]))
-        for template in (workload.get("spec") or {}).get("volumeClaimTemplates") or []
+        (meta["namespace"], f"{template['metadata']['name']}-{meta['name']}") for template in (workload.get("spec") or {}).get("volumeClaimTemplates") or []
     ]
 
 

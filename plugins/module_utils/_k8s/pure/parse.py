@@ -158,7 +158,7 @@ def pod(obj: Json, *, now: str = "") -> Pod:
         phase=status.get("phase") or "",
         node=(obj.get("spec") or {}).get("nodeName") or "",
         deleting=bool(meta.get("deletionTimestamp")),
-        owner="{0}/{1}".format(owner["kind"], owner["name"]) if owner else "",
+        owner=f"{owner['kind']}/{owner['name']}" if owner else "",
         claims=tuple(claim_names(obj.get("spec") or {})),
         version=meta.get("resourceVersion") or "",
         ready=any(item.get("type") == "Ready" and item.get("status") == "True" for item in status.get("conditions") or []),
@@ -184,7 +184,7 @@ def pod_hint(obj: Json) -> str:
     for container in (status.get("initContainerStatuses") or []) + (status.get("containerStatuses") or []):
         waiting = (container.get("state") or {}).get("waiting")
         if waiting:
-            return printable("{0} {1}".format(waiting.get("reason") or "", waiting.get("message") or "")).strip()
+            return printable(f"{waiting.get('reason') or ''} {waiting.get('message') or ''}").strip()
     return ""
 
 

@@ -70,7 +70,7 @@ class Place:
     def __str__(self) -> str:
         """The volume's place in words, for a sentence."""
         terms = [" and ".join(" ".join((item.key, item.operator, ",".join(item.values))).strip() for item in term) or "anything" for term in self.terms]
-        return "affinity {0}, provisioner's annotation '{1}'".format(" or ".join(terms) or "none", self.annotated)
+        return f"affinity {' or '.join(terms) or 'none'}, provisioner's annotation '{self.annotated}'"
 
 
 def place(volume: Json) -> Place:
@@ -153,7 +153,7 @@ def located(reasons: t.Collection[str]) -> bool:
 
 
 def gone_from(lost: Site, *, requested_on: str, used_there: bool) -> t.Tuple[str, ...]:
-    """Why a volume whose object is gone counts as being on the lost node: 'gone', and beside it what only its claim and its pods still tell.
+    """Why a volume whose object is gone counts as being on the lost node: 'gone', and beside it what only its claim and its pods still show.
 
     'request': the scheduler requested the volume for that node (`requested_on`). 'pod': a pod there used it, which proves nothing about its data.
     """

@@ -27,7 +27,7 @@ _CLOCK = (
     "correct the clock of the controller, or that of the pod's node if it is wrong (chrony). Restart no pod"
 )
 _REFUSED_OTHERWISE = "{0} refuses to report the state of its drives ({1}), so that state is unknown: remove the cause. Restarting a pod does not help"
-# By MinIO's code.
+# The keys are MinIO's error codes.
 _REFUSED = {"RequestTimeTooSkewed": _CLOCK, "InvalidAccessKeyId": _CREDENTIALS, "SignatureDoesNotMatch": _CREDENTIALS}
 
 

@@ -224,7 +224,7 @@ def _stalled(endpoint: str, heal: Heal, now: float) -> str:
 
 
 def pending(awaited: t.Iterable[Awaited]) -> t.List[Awaited]:
-    """Those whose wait has not ended."""
+    """The MinIOs whose wait has not ended."""
     return [item for item in awaited if item.outcome == WAIT]
 
 

@@ -18,7 +18,7 @@ _FLAGS = ("enable_minio", "replacement_as_host", "containerd", "skip_cloud", "on
 _LISTS = ("registry_mirrors", "insecure_registries")
 
 
-def read(
+def assemble(
     api: t.Mapping[str, t.Sequence[Json]],
     parse: Parse,
     *,
@@ -32,7 +32,7 @@ def read(
     checkout: t.Optional[Json] = None,
     lives: bool = False,
 ) -> OcbootInputs:
-    """Read the arguments of the phase ocboot_configuration, which describes them.
+    """Assemble the inputs from the arguments of the phase ocboot_configuration, which describes them.
 
     Raises HaError for an answer that has another form, TypeError and KeyError for a record with a missing or unknown key. No message quotes a value.
     """
@@ -58,7 +58,7 @@ def read(
         survivors=tuple(
             host(
                 machine,
-                conf=parse(_texts(answer).get("host_conf", ""), "the host.conf of {0}".format(machine["name"])),
+                conf=parse(_texts(answer).get("host_conf", ""), f"the host.conf of {machine['name']}"),
                 holds_vip=vip in (answer.get("addresses") or ()),
             )
             for machine, answer in zip(survivors, answers)
@@ -80,7 +80,7 @@ def host(machine: Json, *, conf: t.Any, holds_vip: bool = False) -> OcbootHost:
     `conf` is the parsed file, None without one. Raises HaError unless it is a mapping.
     """
     if conf is not None and not isinstance(conf, t.Mapping):
-        raise HaError("the host.conf of {0} is not a mapping".format(machine["name"]))
+        raise HaError(f"the host.conf of {machine['name']} is not a mapping")
     conf = conf or {}
     hugepages, kind = conf.get("hugepages_option"), conf.get("host_type")
     return OcbootHost(

@@ -46,7 +46,7 @@ def warnings(inputs: OcbootInputs) -> t.Iterator[str]:
     elif any(host.host_networks and networks_left_out(host, inputs) for host in inputs.survivors):
         yield "host_networks are left out for survivors: this ocboot fails with an interface that is in a bridge."
     image = inputs.keepalived_image
-    expected = "{0}/keepalived:{1}".format(at(inputs.cluster, "spec", "imageRepository"), tag_of(image))
+    expected = f"{at(inputs.cluster, 'spec', 'imageRepository')}/keepalived:{tag_of(image)}"
     if inputs.provider == "k3s" and image != expected:
         yield f"ocboot changes keepalived's image from {image} to {expected}."
     if inputs.provider == "k3s" and not calico_backend(inputs):

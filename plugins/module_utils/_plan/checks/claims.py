@@ -22,7 +22,7 @@ _PASSING = {"healing", "drive_offline", "drives_missing"}
 def volumes(claims: t.Sequence[ClaimPlan], request: Request) -> Refusals:
     """Refuse lost claims that are undecided, whose volume's place is uncertain, or whose loss of data is not approved."""
     for claim in claims:
-        observed = "The claim {0} (volume {1}) was on the lost node: {2}.".format(policy.label(claim), claim.pv_name, claim.reason.rstrip("."))
+        observed = f"The claim {policy.label(claim)} (volume {claim.pv_name}) was on the lost node: {claim.reason.rstrip('.')}."
         if claim.code == "VOLUME_AMBIGUOUS":
             observed = f"It is not certain that the volume {claim.pv_name} of {policy.label(claim)} was on the lost node alone: {claim.reason}."
             remedy = "Find out where its data is before anything is deleted. If it exists or must be left alone, set ignore in replace_master_claim_policies."
@@ -40,7 +40,7 @@ def volumes(claims: t.Sequence[ClaimPlan], request: Request) -> Refusals:
             )
     lost = [claim for claim in claims if claim.code == "DISCARD_UNAPPROVED"]
     if lost:
-        losses = "; ".join("{0}: {1}".format(policy.label(item), (item.loses or item.reason).rstrip(".")) for item in lost)
+        losses = "; ".join(f"{policy.label(item)}: {(item.loses or item.reason).rstrip('.')}" for item in lost)
         yield Refusal(
             "DISCARD_UNAPPROVED",
             f"The replacement creates empty volumes for claims whose data is lost with the node, and this loss is not approved ({losses}).",
@@ -60,7 +60,7 @@ def drives(claims: t.Sequence[ClaimPlan], minio: t.Sequence[Json], approved: t.S
             continue
         gate = asked["gate"]
         if not gate["ok"] and not (resuming and set(gate["codes"]) <= _PASSING):
-            observed = "A lost drive of the MinIO {0} must not be replaced now: {1}.".format(group, "; ".join(gate["sentences"]))
+            observed = f"A lost drive of the MinIO {group} must not be replaced now: {'; '.join(gate['sentences'])}."
             remedy = "Bring its other drives back online, or wait until they have healed, then run again."
             if set(gate["codes"]) == {"no_answer"}:
                 remedy = "Its surviving pods must answer before a drive is replaced."
@@ -77,7 +77,7 @@ def drives(claims: t.Sequence[ClaimPlan], minio: t.Sequence[Json], approved: t.S
 
 def unproven(group: str, proof: Json) -> Refusal:
     """The refusal to replace a drive of a MinIO whose objects are not all proven readable."""
-    observed = "No lost drive of the MinIO {0} is replaced by an empty one: {1}.".format(group, proof["reason"])
+    observed = f"No lost drive of the MinIO {group} is replaced by an empty one: {proof['reason']}."
     if proof["lost_count"]:
         remedy = (
             "An empty drive makes MinIO delete what is left of these objects; the lost drive may still have their parts. "

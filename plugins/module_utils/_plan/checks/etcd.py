@@ -22,12 +22,12 @@ def membership(cluster: Cluster, target: t.Optional[Member], own_leftover: t.Opt
     if cluster.etcd.error and reached and not any(executor.has_etcdctl(host) for host in reached):
         yield Refusal(
             "ETCDCTL_MISSING",
-            "K3s ships no etcdctl, and none was found on {0}.".format(" or ".join(host.name for host in reached)),
+            f"K3s ships no etcdctl, and none was found on {' or '.join(host.name for host in reached)}.",
             "Set replace_master_etcdctl and replace_master_etcdctl_checksum, or install etcdctl on the survivors.",
         )
         return
     if cluster.etcd.error:
-        yield Refusal("ETCD_UNREADABLE", "etcd can't be read: {0}.".format(cluster.etcd.error.rstrip(".")), "Repair etcd on the survivors first.")
+        yield Refusal("ETCD_UNREADABLE", f"etcd can't be read: {cluster.etcd.error.rstrip('.')}.", "Repair etcd on the survivors first.")
         return
     lost = cluster.lost
     if target is not None and lost is not None:
@@ -43,7 +43,7 @@ def membership(cluster: Cluster, target: t.Optional[Member], own_leftover: t.Opt
         )
         yield Refusal(
             "MORE_THAN_ONE_LOST",
-            "{0} is not the only loss ({1}).".format(lost.name if lost else "The node", others),
+            f"{lost.name if lost else 'The node'} is not the only loss ({others}).",
             "Repair the other losses first; only one master is replaced at a time.",
         )
 

@@ -30,7 +30,7 @@ def reachability(cluster: Cluster) -> Refusals:
         if not host.reachable:
             code = "SURVIVOR_UNREACHABLE" if host.role == "survivor" else "REPLACEMENT_UNREACHABLE"
             remedy = causes.host_remedy(host.error, host.role)
-            yield Refusal(code, "The {0} {1} could not be read over SSH: {2}.".format(host.role, host.name, host.error.rstrip(".")), remedy)
+            yield Refusal(code, f"The {host.role} {host.name} could not be read over SSH: {host.error.rstrip('.')}.", remedy)
         elif host.error:
             yield _unreadable(host)
     reachable = [host for host in machines.survivors(cluster) if host.reachable]
@@ -38,7 +38,7 @@ def reachability(cluster: Cluster) -> Refusals:
     if foreign:
         yield Refusal(
             "ETCD_EXTERNAL",
-            "The API server keeps its data in an external etcd, which is no static pod of its own host ({0}).".format("; ".join(foreign)),
+            f"The API server keeps its data in an external etcd, which is no static pod of its own host ({'; '.join(foreign)}).",
             "An external etcd is not supported here, and a lost master has no member of it. Replace the master by hand, see ETCD_EXTERNAL in docs/runbook.md.",
         )
     # A host without an etcd of its own says nothing about the quorum.
@@ -50,7 +50,7 @@ def reachability(cluster: Cluster) -> Refusals:
     if reachable and len(sick) == len(reachable) and (enough or (cluster.etcd.alarms and not cluster.etcd.error)):
         alarms = sorted({health_alarm(host.etcd_health) for host in warning}) if enough else cluster.etcd.alarms
         silent = [f"{host.name}: {host.etcd_health or _NO_ETCD}" for host in sick if host not in warning]
-        yield alarmed(alarms, besides=" Not healthy: {0}.".format("; ".join(silent)) if silent else "")
+        yield alarmed(alarms, besides=f" Not healthy: {'; '.join(silent)}." if silent else "")
     elif reachable and len(sick) == len(reachable):
         unhealthy = "; ".join(f"{host.name}: {host.etcd_health or _NO_ETCD}" for host in sick)
         yield Refusal(
@@ -64,13 +64,13 @@ def reachability(cluster: Cluster) -> Refusals:
     elif cluster.api_error:
         yield Refusal(
             "API_UNREACHABLE",
-            "The cluster can't be read: {0}.".format(cluster.api_error.rstrip(".")),
+            f"The cluster can't be read: {cluster.api_error.rstrip('.')}.",
             causes.api_remedy(cluster.api_error, [host.name for host in machines.survivors(cluster) if host.api_ready == "ok"]),
         )
 
 
 def _unreadable(host: Host) -> Refusal:
-    observed = "On {0}: {1}.".format(host.name, host.error.rstrip("."))
+    observed = f"On {host.name}: {host.error.rstrip('.')}."
     if host.unsupported:
         return Refusal(
             "HOST_UNREADABLE",

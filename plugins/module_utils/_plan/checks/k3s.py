@@ -52,8 +52,9 @@ def k3s(cluster: Cluster, node: t.Optional[Node], member: t.Optional[Member]) ->
     if node is not None and missing and K3S_FINALIZER in node.finalizers:
         name = member.name if member else node.name + "-00000000"
         address = next(iter(machines.url_hosts(member.peer_urls)), "") if member else "unknown"
-        observed = "The Node {0} {1}: K3s looks up its etcd member by the annotation {2}, which is not set, and keeps its finalizer until then.".format(
-            node.name, "hangs in deletion" if node.deleting else "would hang in deletion", " and ".join(missing)
+        observed = (
+            f"The Node {node.name} {'hangs in deletion' if node.deleting else 'would hang in deletion'}: K3s looks up its etcd member by the annotation "
+            f"{' and '.join(missing)}, which is not set, and keeps its finalizer until then."
         )
         yield Refusal(
             "K3S_NODE_HELD",
@@ -74,8 +75,9 @@ def other_member(cluster: Cluster, node: t.Optional[Node], member: t.Optional[Me
     name, address = node.annotations.get(K3S_MEMBER_NAME), node.annotations.get(K3S_MEMBER_ADDRESS)
     if not name or not address or (name == member.name and address in machines.url_hosts(member.peer_urls)):
         return ""
-    return "K3s will not remove the etcd member by itself: the Node {0} names {1} at {2}, the member is {3} at {4}. It is removed by its ID.".format(
-        node.name, name, address, member.name, ", ".join(sorted(machines.url_hosts(member.peer_urls)))
+    return (
+        f"K3s will not remove the etcd member by itself: the Node {node.name} names {name} at {address}, the member is {member.name} at "
+        f"{', '.join(sorted(machines.url_hosts(member.peer_urls)))}. It is removed by its ID."
     )
 
 
@@ -115,15 +117,13 @@ def versions(cluster: Cluster, host: Host) -> Refusals:
     elif host.k3s and (host.k3s.version not in releases or host.k3s.binary not in {item.binary for item in found.values()}):
         yield Refusal(
             "VERSION_MISMATCH",
-            "{0} has K3s {1}, which is not the program of the survivors ({2}).".format(
-                host.name, host.k3s.version or "of an unknown release", " and ".join(sorted(releases))
-            ),
+            f"{host.name} has K3s {host.k3s.version or 'of an unknown release'}, which is not the program of the survivors ({' and '.join(sorted(releases))}).",
             f"Remove {K3S_PROGRAM} there, so that the survivors' program is copied.",
         )
     architectures = {item.architecture for item in machines.survivors(cluster) if item.k3s and item.architecture}
     if host.architecture and architectures and host.architecture not in architectures:
         yield Refusal(
             "VERSION_MISMATCH",
-            "{0} is a {1} machine, the survivors are {2}.".format(host.name, host.architecture, " and ".join(sorted(architectures))),
+            f"{host.name} is a {host.architecture} machine, the survivors are {' and '.join(sorted(architectures))}.",
             "Use a machine of the same architecture.",
         )

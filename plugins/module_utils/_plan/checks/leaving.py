@@ -32,7 +32,7 @@ def master(host: Host, found: Situation, *, moves: bool) -> Refusals:
     if faults:
         yield Refusal(
             "LEAVING_SICK",
-            "{0} is to leave while it lives, but it is not well: {1}.".format(host.name, "; ".join(item.rstrip(".") for item in faults)),
+            f"{host.name} is to leave while it lives, but it is not well: {'; '.join(item.rstrip('.') for item in faults)}.",
             "Repair it. If that is not possible, power it off and run again: then it is replaced as a lost master.",
         )
 
@@ -90,7 +90,7 @@ def pods(cluster: Cluster, found: Situation) -> Refusals:
     if found.node is not None and alone:
         yield Refusal(
             "LEAVING_PODS",
-            "Nothing recreates these pods of {0} on another machine: {1}.".format(found.lost.name, ", ".join(alone)),
+            f"Nothing recreates these pods of {found.lost.name} on another machine: {', '.join(alone)}.",
             "Delete them, or let a Deployment run them.",
         )
 

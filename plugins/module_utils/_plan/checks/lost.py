@@ -22,7 +22,7 @@ def identity(cluster: Cluster, request: Request) -> Refusals:
     """Refuse a lost node that is unknown, a survivor, or a worker, and control-plane Nodes that the inventory lacks."""
     for host in machines.survivors(cluster):
         if request.provider and host.provider != request.provider:
-            observed = "{0} runs the control plane with {1}, not with {2}.".format(host.name, host.provider or "no known provider", request.provider)
+            observed = f"{host.name} runs the control plane with {host.provider or 'no known provider'}, not with {request.provider}."
             yield Refusal("PROVIDER_MISMATCH", observed, "Correct replace_master_provider or the inventory.")
     lost = cluster.lost
     if lost is None:
@@ -42,7 +42,7 @@ def identity(cluster: Cluster, request: Request) -> Refusals:
             # Removing a healthy host from the group could break the quorum.
             yield Refusal(
                 "LOST_IS_SURVIVOR",
-                "The survivor {1} carries {2}, which is an address of the lost node {0}.".format(lost.name, host.name, ", ".join(shared)),
+                f"The survivor {host.name} carries {', '.join(shared)}, which is an address of the lost node {lost.name}.",
                 f"If it is the lost node's machine, remove it from the group 'survivors'. If not, the address has moved: take it away from {host.name} first.",
             )
         if named and host.role == "survivor":
@@ -63,7 +63,7 @@ def identity(cluster: Cluster, request: Request) -> Refusals:
     covered = {machines.node_of(cluster, host) for host in cluster.hosts}
     for other in cluster.nodes:
         if other.control_plane and other.name != lost.name and other.name not in covered:
-            observed = "The control-plane Node {0} ({1}) is not in the inventory.".format(other.name, ", ".join(other.addresses))
+            observed = f"The control-plane Node {other.name} ({', '.join(other.addresses)}) is not in the inventory."
             yield Refusal("SURVIVOR_MISSING", observed, "Add it to the group 'survivors': every survivor must be read.")
 
 
@@ -84,9 +84,8 @@ def _no_master(cluster: Cluster, node: Node) -> Refusal:
     if cluster.etcd.error or not cluster.etcd.members:
         return Refusal(
             "NOT_A_MASTER",
-            "{0} is a Node without a control-plane role label, and whether it holds an etcd member, which counts for the quorum, is not known: {1}.".format(
-                node.name, (cluster.etcd.error or "etcd listed no members").rstrip(".")
-            ),
+            f"{node.name} is a Node without a control-plane role label, and whether it holds an etcd member, which counts for the quorum, is not known: "
+            f"{(cluster.etcd.error or 'etcd listed no members').rstrip('.')}.",
             remedy,
         )
     return Refusal(
@@ -107,7 +106,7 @@ def liveness(cluster: Cluster, request: Request) -> Refusals:
     returned = node is not None and bool(lost.uid) and node.uid != lost.uid
     fence = "Power the machine off for good, or set replace_master_fenced=true if it certainly can't write any more."
     if returned:
-        observed = "The lost machine {0} is back: it registered itself as a new Node ({1}).".format(lost.name, "Ready" if node and node.ready else "not Ready")
+        observed = f"The lost machine {lost.name} is back: it registered itself as a new Node ({'Ready' if node and node.ready else 'not Ready'})."
         yield Refusal("LOST_NODE_RETURNED", observed, f"Retire it first: ansible-playbook cloudpods.ha.retire_node -e retire_node_host={lost.name}.")
         return
     if not lost.probed and not request.fenced:
@@ -118,7 +117,7 @@ def liveness(cluster: Cluster, request: Request) -> Refusals:
             yield Refusal("NODE_UNPROBED", f"No address of the lost node {lost.name} is known, so it may still run.", fence)
     answers = [] if taken_over(cluster, lost) else lost.answers
     if answers and not request.fenced:
-        yield Refusal("NODE_ANSWERS", "The lost node {0} still accepts connections at {1}.".format(lost.name, ", ".join(answers)), fence)
+        yield Refusal("NODE_ANSWERS", f"The lost node {lost.name} still accepts connections at {', '.join(answers)}.", fence)
     if node is None:
         return
     if node.ready and not request.fenced:

@@ -47,7 +47,7 @@ def replacement(
     if host.join_running and not (ours is not None and cluster.provider == K3S.name):
         yield Refusal(
             "JOIN_RUNNING",
-            "On the replacement {0} a join has been running for minutes ({1}).".format(host.name, "k3s" if cluster.provider == K3S.name else "kubeadm"),
+            f"On the replacement {host.name} a join has been running for minutes ({'k3s' if cluster.provider == K3S.name else 'kubeadm'}).",
             "Wait until it ends, or kill it if it hangs, then run again.",
         )
     if not host.reachable or joined:
@@ -55,9 +55,8 @@ def replacement(
     if lacking:
         yield Refusal(
             "REPLACEMENT_NO_ADDRESS",
-            "The survivors' Nodes have addresses like {0}, but the replacement {1} has none of that family on an interface that they reach ({2}).".format(
-                " and ".join(lacking), host.name, ", ".join(host.addresses) or "no address"
-            ),
+            f"The survivors' Nodes have addresses like {' and '.join(lacking)}, but the replacement {host.name} has none of that family on an interface that "
+            f"they reach ({', '.join(host.addresses) or 'no address'}).",
             "Give it an address in the survivors' network.",
         )
     yield from joining.name(node_name, host.name)
@@ -75,7 +74,7 @@ def _kubeadm(version: str, request: Request) -> Refusals:
     if not kubeadm_api(version):
         yield Refusal(
             "KUBEADM_UNKNOWN",
-            "It is not known which configuration kubeadm of {0} reads.".format(version or "this release"),
+            f"It is not known which configuration kubeadm of {version or 'this release'} reads.",
             "Update the collection, or join by hand (replace_master_join_method: manual).",
         )
     # kubeadm would reject such a name only after the member and the Node are gone.
@@ -83,7 +82,7 @@ def _kubeadm(version: str, request: Request) -> Refusals:
     if strange:
         yield Refusal(
             "KUBEADM_UNKNOWN",
-            "kubeadm join of {0} has no phase {1}, which it is to skip.".format(version, " and ".join(strange)),
+            f"kubeadm join of {version} has no phase {' and '.join(strange)}, which it is to skip.",
             "Remove it from replace_master_join_skip_phases.",
         )
 
@@ -101,7 +100,7 @@ def _room(cluster: Cluster, host: Host, request: Request, claims: t.Sequence[Cla
     for folder, size in sorted(need.items()):
         free = host.free_bytes.get(folder)
         if size and free is None:
-            observed = "The free space under {0} on {1} is unknown.".format(folder or "the folder of the lost volumes", host.name)
+            observed = f"The free space under {folder or 'the folder of the lost volumes'} on {host.name} is unknown."
             yield Refusal("DISK_SPACE", observed, "Set replace_master_storage_path to the folder of the local volumes.")
         elif size and free is not None and size > free:
             observed = f"{host.name} has {human(free)} free under {folder}; the lost volumes need {human(size)}."
@@ -153,7 +152,7 @@ def _versions(cluster: Cluster, host: Host) -> Refusals:
     kubeadms = {item.kubeadm_version for item in machines.survivors(cluster) if item.kubeadm_version}
     for program, has, wanted in (("kubelet", host.kubelet_version, kubelets), ("kubeadm", host.kubeadm_version, kubeadms or kubelets)):
         if wanted and {has} != wanted:
-            observed = "{0} has {1} {2}; the survivors have {3}.".format(host.name, program, has or "not installed", " and ".join(sorted(wanted)))
+            observed = f"{host.name} has {program} {has or 'not installed'}; the survivors have {' and '.join(sorted(wanted))}."
             yield Refusal("VERSION_MISMATCH", observed, "Install exactly the survivors' version.")
 
 

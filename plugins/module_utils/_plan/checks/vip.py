@@ -36,10 +36,10 @@ def virtual_address(cluster: Cluster) -> Refusals:
         yield Refusal(exc.code, exc.observed, exc.remedy)
     bare = [host.name for host in machines.survivors(cluster) if host.keepalived is None]
     if cluster.vip.address and bare:
-        observed = "{0} has no keepalived manifest, although the VIP is {1}.".format(" and ".join(bare), cluster.vip.address)
+        observed = f"{' and '.join(bare)} has no keepalived manifest, although the VIP is {cluster.vip.address}."
         yield Refusal("VIP_MANIFEST", observed, "Give it one like the other survivor's, as BACKUP with priority 90.")
     if len(cluster.vip.holders) > 1:
-        observed = "The VIP {0} is on {1} at once.".format(cluster.vip.address, " and ".join(cluster.vip.holders))
+        observed = f"The VIP {cluster.vip.address} is on {' and '.join(cluster.vip.holders)} at once."
         yield Refusal("VIP_DUPLICATE", observed, "Find out why they don't hear each other's VRRP messages before the control plane is changed.")
 
 
@@ -75,7 +75,7 @@ def configuration(cluster: Cluster, host: t.Optional[Host], *, joined: bool) -> 
     if why and not (host and host.keepalived):
         yield Refusal(
             "VIP_COPY",
-            "No keepalived manifest for the replacement can be made from that of {0}: {1}.".format(why, found[why].rstrip(".")),
+            f"No keepalived manifest for the replacement can be made from that of {why}: {found[why].rstrip('.')}.",
             "Change it as VIP_COPY in docs/runbook.md says, on every survivor.",
         )
     lost = cluster.lost
@@ -89,7 +89,7 @@ def configuration(cluster: Cluster, host: t.Optional[Host], *, joined: bool) -> 
     if dead:
         yield Refusal(
             "KUBEADM_CONFIG_DEAD",
-            "The ConfigMap kube-system/kubeadm-config gives every new master a setting that names the lost node ({0}).".format("; ".join(dead)),
+            f"The ConfigMap kube-system/kubeadm-config gives every new master a setting that names the lost node ({'; '.join(dead)}).",
             "Remove these settings, or give them a value for all masters, see KUBEADM_CONFIG_DEAD in docs/runbook.md.",
         )
 

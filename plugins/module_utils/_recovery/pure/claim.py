@@ -57,9 +57,7 @@ def _judge_held(target: LostClaim, seen: Seen, action: Action) -> Action:
     in_the_way = target.kind == "StatefulSet" or going or (claim is not None and claim.uid == target.claim_uid)
     pods = [pod for pod in seen.pods if in_the_way and pod.deleting and pod.finalizers]
     if pods:
-        names = "; ".join(
-            "the pod {0}/{1} is Terminating and held by its finalizers {2}".format(target.namespace, pod.name, ", ".join(pod.finalizers)) for pod in pods
-        )
+        names = "; ".join(f"the pod {target.namespace}/{pod.name} is Terminating and held by its finalizers {', '.join(pod.finalizers)}" for pod in pods)
         if max(pod.deleting_seconds or 0 for pod in pods) >= HELD_SECONDS:
             return _refuse_held(names)
         return _wait(f"{action.reason}; {names}")
@@ -69,7 +67,7 @@ def _judge_held(target: LostClaim, seen: Seen, action: Action) -> Action:
         return action
     if (claim.deleting_seconds or 0) < HELD_SECONDS:
         return action
-    return _refuse_held("the claim {0} is Terminating and held by its finalizers {1}".format(target.label, ", ".join(foreign)))
+    return _refuse_held(f"the claim {target.label} is Terminating and held by its finalizers {', '.join(foreign)}")
 
 
 def _refuse_held(what: str) -> Action:
@@ -156,7 +154,7 @@ def _is_idle(seen: Seen) -> bool:
 
 def _hint(seen: Seen) -> str:
     hints = [f"{pod.name}: {pod.hint or pod.phase}" for pod in seen.pods]
-    return " ({0})".format("; ".join(hints) if hints else "no pod yet")
+    return f" ({'; '.join(hints) if hints else 'no pod yet'})"
 
 
 def _elsewhere(target: LostClaim, what: str) -> Action:

@@ -87,7 +87,7 @@ def running(found: Found) -> Action:
     since = found.claim["metadata"].get("creationTimestamp") or "" if found.claim else ""
     stale = next((pod for pod in left if not pod.node and not pod.deleting and pod.created < since), None)
     if stale is not None:
-        # Its controller makes another one at once; the scheduler would look at this one again after seconds, an old one after a minute.
+        # The controller recreates the pod at once. The scheduler would retry it after seconds, in old releases after a minute.
         return Action("delete_pod", f"the pod {stale.name} was made for the old claim, and was never scheduled", pod=stale)
     if left:
         return wait(f"the pod {left[0].name} is not Ready: {left[0].hint or left[0].phase}")
@@ -99,7 +99,7 @@ def _letting_go(move: Move, found: Found, claim: Json) -> Action:
     alive = {node.name for node in found.nodes}
     users = [pod for pod in found.pods if pod.node and pod.phase not in FINISHED]
     if claim["metadata"].get("deletionTimestamp"):
-        return wait("the claim is being deleted; pods that mount it: {0}".format(", ".join(pod.name for pod in users) or "none"))
+        return wait(f"the claim is being deleted; pods that mount it: {', '.join(pod.name for pod in users) or 'none'}")
     in_use = next((pod for pod in users if pod.node in alive), None)
     if in_use is not None:
         return _in_use(move, in_use)

@@ -36,7 +36,7 @@ def judge_left_volume(
     """Decide whether the object of a lost node's volume may be deleted. Its directory is unreachable either way
     (hazard L1). `nodes` are all registered nodes, `place` is the volume's place."""
     foreign = [item for item in volume.finalizers if item != PV_PROTECTION]
-    held = "; its finalizers {0} hold it until their owner removes them".format(", ".join(foreign)) if foreign else ""
+    held = f"; its finalizers {', '.join(foreign)} hold it until their owner removes them" if foreign else ""
     if volume.uid != planned_uid or volume.claim_uid != claim_uid:
         return LeftVolume(volume, "refuse", "it is no longer the planned volume")
     others = [node for node in nodes if node.name != lost.name]

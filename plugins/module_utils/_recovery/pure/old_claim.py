@@ -97,13 +97,13 @@ def judge_terminating(target: LostClaim, seen: Seen, claim: Claim) -> Action:
     blocked = [pod for pod in seen.pods if _is_blocked(target, pod) and not pod.deleting]
     if blocked and claim.uid == target.claim_uid:
         return Action("delete_pod", "it waits for the old volume, and the claim that is being deleted waits for this pod", pod=blocked[0])
-    users = ", ".join("{0} ({1})".format(pod.name, "on " + pod.node if pod.node else "not scheduled") for pod in seen.pods)
+    users = ", ".join(f"{pod.name} ({'on ' + pod.node if pod.node else 'not scheduled'})" for pod in seen.pods)
     placed = [pod for pod in seen.pods if pod.node]
     idle = [pod for pod in seen.pods if not pod.node and pod.phase == "Pending" and not pod.deleting]
     if idle and not placed and (claim.deleting_seconds or 0) >= CLAIM_TERMINATING_SECONDS:
         return Action("delete_pod", "it was never scheduled, and the claim that is being deleted waits for this pod", pod=idle[0])
-    held = " by its finalizers {0}".format(", ".join(claim.finalizers)) if claim.finalizers else ""
-    return _wait("the claim is being deleted and held{0}; pods that mount it: {1}".format(held, users or "none"))
+    held = f" by its finalizers {', '.join(claim.finalizers)}" if claim.finalizers else ""
+    return _wait(f"the claim is being deleted and held{held}; pods that mount it: {users or 'none'}")
 
 
 def judge_absent(target: LostClaim, seen: Seen) -> Action:
@@ -114,9 +114,7 @@ def judge_absent(target: LostClaim, seen: Seen) -> Action:
             if not workload.managed:
                 return _refuse("nobody_recreates", f"the Deployment {target.workload} has no owner.", "Recreate its claim by hand.")
             return Action("delete_workload", "its claim is gone; its operator recreates claim and Deployment")
-        return _wait(
-            "the operator has not yet recreated the claim {0} (Deployment {1}: {2})".format(target.label, target.workload, "new" if workload else "absent")
-        )
+        return _wait(f"the operator has not yet recreated the claim {target.label} (Deployment {target.workload}: {'new' if workload else 'absent'})")
     refusal = judge_scale(target, workload)
     if refusal is not None:
         return refusal

@@ -26,10 +26,10 @@ def recoverable(plan: Json) -> str:
             batched.append(claim["uid"])
             label = qualified(claim["namespace"], claim["name"])
             if claim["policy"] == "heal" and not group["heals"]:
-                return "The claim {0} heals, but its group {1} is not planned as one that heals.".format(label, group["group"])
+                return f"The claim {label} heals, but its group {group['group']} is not planned as one that heals."
             kind = (claim.get("owner") or {}).get("kind") or "nothing"
             if claim["policy"] != "hook" and kind not in _OWNERS.get(claim["policy"], ()):
-                return "The claim {0} has the policy {1} and belongs to {2}: that can't be recovered.".format(label, claim["policy"], kind)
+                return f"The claim {label} has the policy {claim['policy']} and belongs to {kind}: that can't be recovered."
     if sorted(wanted) != sorted(batched):
         return "The batches of the plan do not contain each claim to recover exactly once. Run again, to make a new plan."
     return ""
@@ -126,7 +126,7 @@ def replaceable(found: t.Sequence[Json], answer: Json, known: Json, pending: t.C
         # MinIO waits for an absent drive, but counts an empty one as a deletion: an object that can't be read now would be lost for good.
         permitted = proofs[item["group"]].get("permitted") or {}
         if permitted.get("ok") is not True:
-            reasons.append("No drive of {0} is replaced: {1}".format(item["group"], permitted.get("reason") or "nothing was proven readable"))
+            reasons.append(f"No drive of {item['group']} is replaced: {permitted.get('reason') or 'nothing was proven readable'}")
     return {"ok": not reasons, "decided": hopeless or not undecided, "reason": " ".join(reasons), "healing": healing, "known": known, "proofs": proofs}
 
 

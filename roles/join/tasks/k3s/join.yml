@@ -24,7 +24,7 @@
           secrets: "{{ __join_k3s.secrets }}"
       delegate_to: "{{ ha_plan.replacement.host }}"
       become: true
-  # Also what a killed run left.
+  # This also removes the copy of a killed run.
   always:
     - name: "k3s | join | Remove the copy on the controller"
       ansible.builtin.file:

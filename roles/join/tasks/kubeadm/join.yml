@@ -29,7 +29,7 @@
   no_log: true
   when: ha_plan.files | length > 0
 
-# It writes those files where the replacement lacks them, and its own configuration.
+# The phase writes kubeadm's configuration, and the named files that the replacement lacks.
 - name: "kubeadm | join | Run kubeadm join on the replacement"
   cloudpods.ha.phase:
     name: kubeadm

@@ -8,7 +8,7 @@
       vars:
         ocboot_config_purpose: run
 
-    # Also fails without ocboot's success line. The Node is checked through the API afterwards, as in every join.
+    # The module also fails without ocboot's success line. The Node is checked through the API afterwards, as in every join.
     - name: "ocboot | join | Run ocboot"
       cloudpods.ha.ocboot_run:
         path: "{{ ha_settings.ocboot_checkout }}"

@@ -24,7 +24,7 @@ def lost_values(made: t.Mapping[str, t.Any], inputs: OcbootInputs) -> t.Iterator
         words = [*inputs.lost_addresses, *([inputs.lost] if path[-1] in _HOST_KEYS else [])]
         if any(re.search(rf"(?<![\w.-]){re.escape(word)}(?![\w-]|\.\w)", value) for word in words if word):
             yield (
-                "{0} would be {1}, which is the lost node {2}.".format(".".join(path), value, inputs.lost),
+                f"{'.'.join(path)} would be {value}, which is the lost node {inputs.lost}.",
                 "Correct the cluster or the inventory, where that value comes from; docs/ocboot.md names the source.",
             )
 
@@ -49,7 +49,7 @@ def _primary(inputs: OcbootInputs) -> t.Iterator[Finding]:
     holders = [host.name for host in inputs.survivors if host.holds_vip]
     if len(holders) != 1:
         yield (
-            "The VIP {0} is on {1}.".format(inputs.vip, " and ".join(holders) or "no survivor"),
+            f"The VIP {inputs.vip} is on {' and '.join(holders) or 'no survivor'}.",
             "ocboot makes one survivor 100/MASTER, which must be the one that holds the VIP. Repair keepalived first.",
         )
 

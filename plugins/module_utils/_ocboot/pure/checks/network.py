@@ -60,7 +60,7 @@ def _host_networks(inputs: OcbootInputs) -> t.Iterator[Finding]:
             yield (f"{host.name} has the host network {wrong[0]!r}.", "A host network must have the form INTERFACE/BRIDGE/ADDRESS.")
         elif networks_left_out(host, inputs) and host.host_networks and not plain:
             yield (
-                "{0} has {1}, and this ocboot fails when the networks of a survivor are given.".format(host.name, ", ".join(host.host_networks)),
+                f"{host.name} has {', '.join(host.host_networks)}, and this ocboot fails when the networks of a survivor are given.",
                 "Without them ocboot would make a single br0. Use a release up to master-v4.0.3-6, or join natively.",
             )
 

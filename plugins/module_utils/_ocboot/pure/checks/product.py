@@ -40,13 +40,13 @@ def _fields(inputs: OcbootInputs) -> t.Iterator[Finding]:
         missing.append("spec.mysql.port")
     if missing:
         yield (
-            "The OnecloudCluster has no usable {0}.".format(", ".join(missing)),
+            f"The OnecloudCluster has no usable {', '.join(missing)}.",
             "ocboot would write its defaults instead. Check the object: kubectl -n onecloud get oc default -o yaml.",
         )
     missing = [NETWORKS[inputs.provider][name] for name, value in networks_of(inputs).items() if not value]
     if missing:
         yield (
-            "The survivor's configuration has no {0}.".format(", ".join(missing)),
+            f"The survivor's configuration has no {', '.join(missing)}.",
             "ocboot would write its defaults instead, which may differ from the values in force. " + NATIVE,
         )
 
@@ -64,7 +64,7 @@ def _product(inputs: OcbootInputs) -> t.Iterator[Finding]:
     product = product_of(inputs)
     if product not in PRODUCTS:
         yield (
-            "The productVersion is {0!r}; ocboot knows {1}.".format(product, ", ".join(PRODUCTS)),
+            f"The productVersion is {product!r}; ocboot knows {', '.join(PRODUCTS)}.",
             "ocboot would write FullStack into the cluster. Set product_version to the cluster's product.",
         )
 

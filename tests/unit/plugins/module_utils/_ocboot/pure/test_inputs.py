@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError
-from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure.inputs import host, read
+from ansible_collections.cloudpods.ha.plugins.module_utils._ocboot.pure.inputs import assemble, host
 from ansible_collections.cloudpods.ha.tests.unit.plugins.ocboot_answers import K3S, arguments, each_provider, facts
 
 MACHINE = {"host": "h", "name": "master-2", "ip": "192.0.2.12"}
@@ -20,7 +20,7 @@ def parse(text: str, _name: str) -> Any:
 
 @each_provider
 def test_the_record_has_the_values_of_the_answers(provider: str) -> None:
-    record = read(parse=parse, **arguments(facts(provider)))
+    record = assemble(parse=parse, **arguments(facts(provider)))
     assert [machine.holds_vip for machine in record.survivors] == [True, False]
     assert record.survivors[0].host_networks == ("eth0/br0/" + record.survivors[0].ip,)
     assert record.machines == (*record.survivors, record.replacement)
@@ -31,7 +31,7 @@ def test_the_record_has_the_values_of_the_answers(provider: str) -> None:
 def test_survivors_that_differ_in_the_token_do_not_have_the_known_one() -> None:
     given = arguments(facts(K3S))
     given["files"][given["survivors"][1]["host"]]["k3s_token_known"] = False
-    assert read(parse=parse, **given).k3s_token_known is False
+    assert assemble(parse=parse, **given).k3s_token_known is False
 
 
 @pytest.mark.parametrize(
@@ -42,14 +42,14 @@ def test_an_option_of_the_wrong_type_is_refused_without_its_value(option: str, v
     given = arguments(facts(K3S))
     given["options"][option] = value
     with pytest.raises(HaError, match=option + " must be") as caught:
-        read(parse=parse, **given)
+        assemble(parse=parse, **given)
     assert str(value) not in str(caught.value).replace("true or false", "")
 
 
 def test_an_option_without_a_value_is_not_given() -> None:
     given = arguments(facts(K3S))
     given["options"].update(skip_cloud=None, registry_mirrors=["http://x"])
-    options = read(parse=parse, **given).options
+    options = assemble(parse=parse, **given).options
     assert (options.skip_cloud, options.registry_mirrors) == (True, ("http://x",))
 
 
