@@ -37,3 +37,14 @@ attributes:
     details:
       - This module does not modify state.
 """
+
+    NO_DIFF = r"""
+options: {}
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  idempotent:
+    support: full
+"""

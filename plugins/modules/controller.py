@@ -12,16 +12,9 @@ description:
 version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 options: {}
-attributes:
-  check_mode:
-    support: full
-    description: It changes nothing.
-  diff_mode:
-    support: N/A
-    description: It changes nothing.
-  idempotent:
-    support: full
-    description: It changes nothing.
+extends_documentation_fragment:
+  - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.info_module
 """
 
 EXAMPLES = r"""

@@ -12,6 +12,7 @@ version_added: 0.2.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   files:
     description: The files to write.
@@ -25,13 +26,6 @@ options:
       keep: {description: Whether an existing file stays as it is., type: bool, default: false}
   links: {description: The C(path) and C(target) of each symbolic link. What exists at the path is kept., type: list, elements: dict, default: []}
   folder_mode: {description: The mode of folders that are missing., type: str, default: "0755"}
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

@@ -14,6 +14,7 @@ version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   former:
     description: The addresses to replace, as they stand in the files. Any other one stays.
@@ -24,13 +25,6 @@ options:
     description: The new address.
     type: str
     required: true
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

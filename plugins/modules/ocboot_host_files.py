@@ -14,6 +14,7 @@ version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   provider:
     description: Kind of the control plane.
@@ -24,13 +25,6 @@ options:
     description: Name of the folder for the copies, beside the other backups on the host. Nothing is copied when this is empty.
     type: str
     default: ""
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

@@ -16,6 +16,7 @@ version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   state:
     description: The wanted state. Only V(absent) is supported.
@@ -26,13 +27,6 @@ options:
     description: Seconds for them to terminate before they are killed.
     type: int
     default: 30
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

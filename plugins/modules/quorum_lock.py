@@ -13,6 +13,7 @@ version_added: 0.2.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   state:
     description: Whether the lock is to be held or released.
@@ -31,13 +32,6 @@ options:
     description: Identity of a run that is known to have ended. The controller gives it.
     type: dict
     default: {}
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

@@ -34,16 +34,9 @@ options:
     description: Folder on the controller where the copy will be kept.
     type: path
     required: true
-attributes:
-  check_mode:
-    support: full
-    description: It changes nothing.
-  diff_mode:
-    support: none
-    description: It changes nothing.
-  idempotent:
-    support: full
-    description: It changes nothing.
+extends_documentation_fragment:
+  - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.info_module
 """
 
 EXAMPLES = r"""

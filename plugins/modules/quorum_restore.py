@@ -13,6 +13,7 @@ version_added: 0.2.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   act:
     description:
@@ -39,13 +40,6 @@ options:
     description: Seconds after which each wait gives up.
     type: int
     default: 300
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

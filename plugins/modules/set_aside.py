@@ -14,6 +14,7 @@ version_added: 0.1.0
 author: cloudpods.ha authors (!UNKNOWN)
 extends_documentation_fragment:
   - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.no_diff
 options:
   path:
     description: The path to move. If it does not exist, nothing happens.
@@ -25,13 +26,6 @@ options:
       - New folders, and O(path) itself if it is a folder, get mode V(0700).
     type: path
     required: true
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  idempotent:
-    support: full
 """
 
 EXAMPLES = r"""

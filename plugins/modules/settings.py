@@ -23,16 +23,9 @@ options:
     description: Whether the lost node may be left out, and the group of the replacement too, since nothing is replaced.
     type: bool
     default: false
-attributes:
-  check_mode:
-    support: full
-    description: It changes nothing.
-  diff_mode:
-    support: N/A
-    description: It changes nothing.
-  idempotent:
-    support: full
-    description: It changes nothing.
+extends_documentation_fragment:
+  - cloudpods.ha._attributes
+  - cloudpods.ha._attributes.info_module
 """
 
 EXAMPLES = r"""
