@@ -133,7 +133,9 @@ def test_a_run_that_is_killed_after_each_act_is_finished_by_the_next_ones(made: 
     assert made.state()["unsafe"] == []
 
 
-@pytest.mark.parametrize(("made", "act"), [(name, act) for name in BOTH for act in ACTS[name]] if ALL else [("kubeadm", names.RESET)], indirect=["made"])
+@pytest.mark.parametrize(
+    ("made", "act"), [(name, act) for name in BOTH for act in ACTS[name]] if ALL else [("kubeadm", names.RESET), ("k3s", names.COPY)], indirect=["made"]
+)
 def test_a_run_that_is_killed_in_an_act_is_finished_by_the_next_one(made: Replacing, act: str) -> None:
     before = control_plane(made)
     assert restore(made, at=f"act | {WORDS[act]}:begun:{act}").code != 0
@@ -143,7 +145,21 @@ def test_a_run_that_is_killed_in_an_act_is_finished_by_the_next_one(made: Replac
     assert control_plane(made) == before
     assert marked(made) == [LOST, OTHER]
     assert json.loads((made.reports / "restore-quorum/journal.json").read_text(encoding="utf-8"))["closed"] == "finished"
+    (copy,) = made.reports.glob("restore-quorum/*.tar.gz")
+    assert copy.read_bytes() == (made.machine(SURVIVOR) / KEPT.lstrip("/") / "copy.tar.gz").read_bytes()
+    assert made.state()["vip"] == [SURVIVOR]
     assert made.state()["unsafe"] == []
+
+
+@on_k3s
+def test_a_master_that_comes_back_after_the_plan_stops_the_restoration_and_all_is_put_back(made: Replacing) -> None:
+    before = files(made)
+    copying = f"act | copy etcd's data, keys and manifests of {SURVIVOR}, and check the copy; keep another one on this controller"
+    done = restore(made, at=f"{copying}:change:machine_answers")
+    assert done.code != 0
+    assert "[MASTER_ANSWERS]" in done.output
+    assert files(made) == before
+    assert members(made) == [LOST, OTHER, SURVIVOR]
 
 
 @on_kubeadm
