@@ -12,6 +12,7 @@ ansible:
   cfg:
     defaults:
       inject_facts_as_vars: false
+      internal_poll_interval: 0.01
   executor:
     args:
       ansible_playbook:
