@@ -63,6 +63,9 @@ class VolumeMove(Phase):
         self._copy(rest, "live")
         if unit["heals"]:
             self._await_drives(unit)
+            if any(move["begun"] for move in unit["moves"]):
+                # An earlier run may have been killed between the move of a drive and its heal.
+                self._heal(unit)
         if rest:
             self._bring(unit, "stopped", f"the pod of {unit['name']} to stop", "10 to 30 s")
         self._copy(rest, "whole")

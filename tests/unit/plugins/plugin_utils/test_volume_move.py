@@ -84,3 +84,9 @@ def test_a_copy_that_is_whole_needs_no_other_machine(monkeypatch: pytest.MonkeyP
     world.done.clear()
     assert "failed" not in world.run(copied=True, heals=False)
     assert world.done == []
+
+
+def test_a_run_that_goes_on_heals_what_the_killed_one_left_before_the_next_drive_stops(monkeypatch: pytest.MonkeyPatch) -> None:
+    world = World(monkeypatch)
+    world.run(begun=True)
+    assert world.done.index("heal") < world.done.index("copy whole, pod on no machine")
