@@ -61,7 +61,8 @@ class OcbootConfiguration(Phase):
             place = "ocboot's configuration is {path} on {host}. It holds passwords, so only its owner can read it."
             for line in ["", place.format(**given), *made["warnings"], ""]:
                 self.show(line)
-        return {"changed": self.changed, **{key: made[key] for key in ("environment", "primary", "warnings")}}
+        # Ansible takes the key `warnings` away from the top of a result.
+        return {"changed": self.changed, "result": {key: made[key] for key in ("environment", "primary", "warnings")}}
 
 
 def rendered(configuration: Json) -> str:

@@ -54,8 +54,8 @@
     ocboot_config_result:
       host: "{{ ha_settings.ocboot_host }}"
       path: "{{ __ocboot_config_path }}"
-      environment: "{{ __ocboot_config_made.environment }}"
-      primary: "{{ __ocboot_config_made.primary }}"
-      warnings: "{{ __ocboot_config_made.warnings }}"
+      environment: "{{ __ocboot_config_made.result.environment }}"
+      primary: "{{ __ocboot_config_made.result.primary }}"
+      warnings: "{{ __ocboot_config_made.result.warnings }}"
       checkout: "{{ __ocboot_config_checkout.checkout | default({}) }}"
   when: ocboot_config_purpose != 'check'

@@ -88,6 +88,7 @@ def test_the_configuration_is_written_on_the_host_and_returned_without_it(monkey
     connection = {"provider": "k3s", "vip": given["vip"], "kubeconfig": "/k"}
     found = carried_out(monkeypatch, "ocboot_configuration", ask, plan={"lost": given["lost"]}, connection=connection, options=options)
     assert (found["changed"], [item["path"] for item in written]) == (bool(path), [path] if path else [])
-    assert set(found) == {"changed", "environment", "primary", "warnings"}
+    # Ansible would drop an empty `warnings` at the top.
+    assert (set(found), set(found["result"])) == ({"changed", "result"}, {"environment", "primary", "warnings"})
     unread = carried_out(monkeypatch, "ocboot_configuration", ask, connection=connection, options={**options, "files": [{"msg": "no route"}]})
     assert (unread["failed"], "no route" in unread["msg"]) == (True, True)
