@@ -69,7 +69,7 @@ class VolumeMove(Phase):
         if rest:
             self._bring(unit, "stopped", f"the pod of {unit['name']} to stop", "10 to 30 s")
         self._copy(rest, "whole")
-        self._bring(unit, "moved", f"the claims of {unit['name']} to get their copies", "a few seconds")
+        self._bring(unit, "moved", f"the claims of {unit['name']} to get their copies", "up to 15 s")
         self._bring(unit, "running", f"the pod of {unit['name']} to run on {self.plan['replacement']['name']}", "10 to 30 s")
         if unit["heals"]:
             self._await_drives(unit)
@@ -107,7 +107,7 @@ class VolumeMove(Phase):
             awaited = waiting.judged(awaited, answer, now=time.monotonic() - start, limits=waiting.Limits(), wait_for="whole")
             return not waiting.pending(awaited) or bool(waiting.failure(awaited)), str(awaited[0].result["msg"])
 
-        waited = self.until(f"every drive of the MinIO {awaited[0].name}", "10 to 30 s", self.options["heal_timeout"], look)
+        waited = self.until(f"every drive of the MinIO {awaited[0].name}", "30 to 60 s", self.options["heal_timeout"], look)
         failure = waiting.failure(awaited if waited.ready else waiting.expired(awaited))
         if failure:
             raise HaError(failure)

@@ -121,7 +121,9 @@ class View:
 
     def failed(self, reason: str, refusals: t.Sequence[Json] = ()) -> t.List[Line]:
         """A task failed, perhaps with refusals. It is shown at the end, if nothing mended it."""
-        self._failure = (_clean(self._now.name), reason)
+        # After its report a playbook fails once more, with the name and the reason of the task that failed first.
+        task, repeated, rest = reason.partition(self._failure[0] + ": ") if self._failure else ("", "", "")
+        self._failure = (repeated[:-2], rest) if repeated and (not task or task.endswith(" | ")) else (_clean(self._now.name), reason)
         self._refusals += [item for item in refusals if item not in self._refusals]
         return []
 

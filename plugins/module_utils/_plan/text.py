@@ -170,7 +170,7 @@ def _found(plan: Plan, cluster: Cluster) -> t.Iterator[str]:
     if cluster.vip.address:
         yield f"VIP:       {cluster.vip.address} on {', '.join(cluster.vip.holders) or 'no host of the inventory'}"
     if not cluster.api_error:
-        found = f"{len(cluster.pods)} were" if cluster.pods else "none left"
+        found = f"{len(cluster.pods)} {'are' if plan.leaving else 'were'}" if cluster.pods else "none left"
         yield f"Pods:      {found} on the {'machine that leaves' if plan.leaving else 'lost node'}"
 
 

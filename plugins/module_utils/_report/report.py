@@ -43,7 +43,7 @@ def report(plan: Plan, journal: Json, results: Json, *, failure: str = "", refus
     outcome = "refused" if plan.state == "refused" else "failed" if failure else "done" if verified.get("ok") else "open"
     claims = _claims(plan, journal)
     services = [f"{item.name} was on the lost machine ({item.named_in}). {item.remedy}" for item in plan.services]
-    stays = [] if outcome == "refused" or not plan.lost else [_returns(plan)]
+    stays = [] if outcome == "refused" or not plan.lost else [_returns(plan, outcome)]
     data = {
         "format": _stored.FORMATS[_stored.REPORT],
         "outcome": outcome,
@@ -94,8 +94,10 @@ def _summary(plan: Plan, outcome: str, failure: str, refusals: t.Sequence[Refusa
     return f"{lost} is not replaced yet, or the replacement is not proven."
 
 
-def _returns(plan: Plan) -> str:
+def _returns(plan: Plan, outcome: str) -> str:
     lost = plan.lost.name if plan.lost else ""
+    if plan.leaving and outcome != "done":
+        return f"Keep {plan.leaving} running until the replacement is proven: it may still vote in etcd, and hold the only copy of a volume."
     if plan.leaving:
         return f"Wipe the disks of {plan.leaving} before it serves another purpose: they hold keys of the cluster, and the volumes as they were."
     remedy = _SAME_NAME if lost == plan.replacement.name else _RETIRE

@@ -164,12 +164,25 @@ def test_a_refusal_by_a_role_that_acts_has_what_was_seen_and_what_to_do() -> Non
         [
             {"event": "task", "name": "phase | Hold the lock", "at": 0.0},
             {"event": "failed", "reason": text, "refusals": [refusal]},
-            {"event": "task", "name": "stop | Fail with the reason", "at": 1.0},
+            {"event": "task", "name": "carry_out | Fail with the reason", "at": 1.0},
             {"event": "failed", "reason": text},
             {"event": "end", "at": 2.0, "failed": True},
         ]
     )
     assert texts(lines)[:3] == ["  REFUSED [LOCK_HELD]", "    seen:  Another run has it.", "    to do: Wait."]
+
+
+def test_a_failure_that_is_raised_again_after_the_report_names_the_task_that_failed() -> None:
+    lines = play(
+        [
+            {"event": "task", "name": "cloudpods.ha.join : ocboot | join | Run ocboot", "at": 0.0},
+            {"event": "failed", "reason": "exit code 2"},
+            {"event": "task", "name": "carry_out | Fail with the reason", "at": 1.0},
+            {"event": "failed", "reason": "ocboot | join | Run ocboot: exit code 2 What was there was put back."},
+            {"event": "end", "at": 2.0, "failed": True},
+        ]
+    )
+    assert texts(lines)[:2] == ["  STOPPED at: Run ocboot", "    exit code 2 What was there was put back."]
 
 
 def test_a_failure_that_was_mended_is_not_shown() -> None:

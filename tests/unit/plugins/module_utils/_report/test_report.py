@@ -220,3 +220,9 @@ def test_the_text_controls_no_terminal() -> None:
     for found in (report(refused, {}, {}), report(made, JOURNAL, RESULTS, failure="\x1b[2J\nno")):
         assert any("?" in line for line in found["text"])
         assert all(line.isprintable() for line in found["text"])
+
+
+@pytest.mark.parametrize(("results", "failure", "wipe"), [(PROVEN, "", True), ({}, "", False), ({}, "no room", False)])
+def test_the_disks_of_a_master_that_leaves_may_be_wiped_only_after_the_proof(results: dict[str, Any], failure: str, wipe: bool) -> None:
+    made = report(dataclasses.replace(StandInCluster().plan(), leaving="master-1"), {}, results, failure=failure)
+    assert ("Wipe the disks" in json.dumps(made), "Keep master-1 running" in json.dumps(made)) == (wipe, not wipe)
