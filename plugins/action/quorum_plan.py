@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import datetime
+import json
 import os
 import pathlib
 import re
@@ -70,7 +71,18 @@ class ActionModule(ActionBase):
         made = to_json(plan(survivors, wish, answers=answers, closed=closed))
         made["journal"] = _stored.marked(_stored.RESTORATION, made["journal"])
         after = list(finished(made["journal"], wish)) if made["state"] != "refused" else []
-        return {"changed": False, "addresses": to_probe(survivors, wish), "plan": made, "after": after}
+        # A run that was killed in its last act has restored the quorum, but left its lock and no report.
+        complete = made["state"] == "nothing_to_do" and _is_reported(given["directory"], made["journal"])
+        return {"changed": False, "addresses": to_probe(survivors, wish), "plan": made, "after": after, "complete": complete}
+
+
+def _is_reported(directory: str, journal: t.Mapping[str, t.Any]) -> bool:
+    """Whether the controller has the journal of this finished restoration."""
+    try:
+        kept = json.loads(pathlib.Path(directory, "restore-quorum/journal.json").read_text(encoding="utf-8"))
+    except (OSError, ValueError):
+        return False
+    return isinstance(kept, dict) and all(kept.get(key) == journal.get(key) for key in ("covers", "closed"))
 
 
 def _survivor(result: t.Mapping[str, t.Any]) -> Survivor:

@@ -49,6 +49,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+complete:
+  description: Whether the quorum was restored and the controller has the report of that.
+  type: bool
+  returned: success
 addresses:
   description: The addresses at which nothing may answer.
   type: list

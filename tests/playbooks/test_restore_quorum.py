@@ -134,7 +134,9 @@ def test_a_run_that_is_killed_after_each_act_is_finished_by_the_next_ones(made: 
 
 
 @pytest.mark.parametrize(
-    ("made", "act"), [(name, act) for name in BOTH for act in ACTS[name]] if ALL else [("kubeadm", names.RESET), ("k3s", names.COPY)], indirect=["made"]
+    ("made", "act"),
+    [(name, act) for name in BOTH for act in ACTS[name]] if ALL else [("kubeadm", names.RESET), ("k3s", names.COPY), ("k3s", names.CLOSE)],
+    indirect=["made"],
 )
 def test_a_run_that_is_killed_in_an_act_is_finished_by_the_next_one(made: Replacing, act: str) -> None:
     before = control_plane(made)
@@ -145,6 +147,7 @@ def test_a_run_that_is_killed_in_an_act_is_finished_by_the_next_one(made: Replac
     assert control_plane(made) == before
     assert marked(made) == [LOST, OTHER]
     assert json.loads((made.reports / "restore-quorum/journal.json").read_text(encoding="utf-8"))["closed"] == "finished"
+    assert not list((made.machine(SURVIVOR) / KEPT.lstrip("/")).glob("lock*"))
     (copy,) = made.reports.glob("restore-quorum/*.tar.gz")
     assert copy.read_bytes() == (made.machine(SURVIVOR) / KEPT.lstrip("/") / "copy.tar.gz").read_bytes()
     assert made.state()["vip"] == [SURVIVOR]

@@ -50,11 +50,14 @@
   cloudpods.ha.private_files:
     folders: ["{{ __restore_quorum_folder }}"]
     files:
-      - {name: journal.json, data: "{{ (__restore_quorum_done | default({})).journal | default({}) }}"}
       - {name: report.txt, text: "{{ (__restore_quorum_plan.text + [''] + __restore_quorum_end) | join('\n') }}\n"}
+      # Last: the next run takes a finished journal as the sign that nothing is left to do.
+      - name: journal.json
+        data: "{{ (__restore_quorum_done | default({} if __restore_quorum_failure is defined else __restore_quorum_plan)).journal | default({}) }}"
   vars: &end
     __restore_quorum_end: >-
-      {{ [__restore_quorum_failure] if __restore_quorum_failure is defined else __restore_quorum_planned.after }}
+      {{ [__restore_quorum_failure] if __restore_quorum_failure is defined else
+         __restore_quorum_planned.after if __restore_quorum_plan.steps else [] }}
 
 - name: "carry_out | Assert that the quorum was restored"
   ansible.builtin.assert:

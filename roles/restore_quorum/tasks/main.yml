@@ -75,5 +75,5 @@
 - name: Carry out the plan
   ansible.builtin.include_tasks: carry_out.yml
   when:
-    - __restore_quorum_plan.state != 'nothing_to_do'
+    - not __restore_quorum_planned.complete
     - not ansible_check_mode
