@@ -181,7 +181,7 @@ def create() -> None:
         return not left
 
     try:
-        wait_for("All workloads Ready", probe, seconds=180, every=1)
+        wait_for("All workloads Ready", probe, seconds=420, every=1)
     except conf.BedError as why:
         raise conf.BedError(f"{why} Not ready: {', '.join(left)}.") from why
     say("all workloads are Ready")
