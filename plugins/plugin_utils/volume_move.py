@@ -115,8 +115,10 @@ class VolumeMove(Phase):
     def _heal(self, unit: Json) -> None:
         """Let MinIO write to the drive what it missed. Every drive has all that it had, so nothing depends on it."""
         try:
-            healed = self._minios.heal({"namespace": unit["namespace"], "name": unit["workload"], "lost_claims": []})
+            healed = self._minios.heal({"namespace": unit["namespace"], "name": unit["workload"], "lost_claims": []}, spare_unreadable=True)
         except HaError as exc:
             self.show(f"What was written while the drive was away is left to MinIO's own heal: {exc}")
         else:
             self.changed = self.changed or healed["changed"]
+            if healed.get("spared"):
+                self.show(f"The heal left out unreadable objects, which an aborted upload can leave behind. Before the heal, {healed['spared']}.")

@@ -14,6 +14,7 @@ from urllib.parse import quote
 
 from ansible_collections.cloudpods.ha.plugins.module_utils._errors import HaError
 from ansible_collections.cloudpods.ha.plugins.module_utils._minio.http import PLAIN, Server
+from ansible_collections.cloudpods.ha.plugins.module_utils._minio.pure.parts import INTERNAL, Key, Left
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
 
 with contextlib.suppress(ImportError):  # reported by check_imports() of http
@@ -51,6 +52,13 @@ def findable(path: str) -> str:
     while quote(path, safe=PLAIN) != path:
         path = path.rpartition("/")[0]
     return path
+
+
+def around_unreadable(left: t.Mapping[Key, Left]) -> t.List[str]:
+    """The BUCKET/PREFIX of each object that lacks a part, unless its heal would reach an object with too few parts."""
+    unreadable = [f"{key[0]}/{key[1]}" for key, found in left.items() if found.parts < found.needed]
+    lacking = {findable(f"{key[0]}/{key[1]}") for key, found in left.items() if found.needed <= found.parts < found.total and key[0] != INTERNAL}
+    return sorted(prefix for prefix in lacking if not any(name.startswith(prefix.rstrip("/")) for name in unreadable))
 
 
 def incomplete(item: Json) -> str:

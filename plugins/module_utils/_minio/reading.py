@@ -22,7 +22,7 @@ from ansible_collections.cloudpods.ha.plugins.module_utils._minio import heal as
 from ansible_collections.cloudpods.ha.plugins.module_utils._minio.http import check_imports, tunnel_to
 from ansible_collections.cloudpods.ha.plugins.module_utils._minio.pure import health, proof, report
 from ansible_collections.cloudpods.ha.plugins.module_utils._minio.pure.info import Drive, PodView, merge
-from ansible_collections.cloudpods.ha.plugins.module_utils._minio.pure.parts import INTERNAL
+from ansible_collections.cloudpods.ha.plugins.module_utils._minio.pure.parts import INTERNAL, Key, Left
 from ansible_collections.cloudpods.ha.plugins.module_utils._minio.survivors import Progress, Survivors
 from ansible_collections.cloudpods.ha.plugins.module_utils._models.json import Json
 
@@ -100,6 +100,7 @@ def _progress(path: str, show: t.Optional[t.Callable[[str], t.Any]]) -> t.Callab
 def heal(api: KubeApi, params: Json) -> Json:
     """Let MinIO heal the objects that lack parts, if all drives are back and all objects are readable. Returns the result of minio_heal.
 
+    With `spare_unreadable` it heals around unreadable objects, such as the remains of an aborted upload, and names them in `spared`.
     Raises HaError. The caller has to count the parts again: MinIO's report of a heal proves nothing.
     """
     reading = Reading(api, params)
@@ -107,6 +108,11 @@ def heal(api: KubeApi, params: Json) -> Json:
     if not reading.state.settled or reading.found.lost_pods:
         raise HaError(f"{report.report(reading.state, reading.views, name=reading.name)['msg']}. Nothing was healed")
     proven = reading.proof()
+    if params.get("spare_unreadable") and proven["lost"] and not proven["error"]:
+        prefixes = minio_heal.around_unreadable(reading.left or {})
+        if not params["check_mode"]:
+            minio_heal.heal(reading.server(), prefixes, seconds=params["scan_timeout"])
+        return {"changed": bool(prefixes), "spared": f"{reading.name}: {proven['reason']}"}
     if not proven["ok"]:
         # MinIO would delete every object with too few parts, even those that the operator gave up.
         raise HaError(f"{reading.name}: {proven['reason']}. Nothing was healed")
@@ -127,6 +133,8 @@ class Reading:
     found: deployment.Deployment
     views: t.Sequence[PodView]
     state: health.Health
+    # The parts of each object, by the last proof.
+    left: t.Optional[t.Mapping[Key, Left]] = None
 
     def __init__(self, api: KubeApi, params: Json, progress: Progress = lambda _action, _count: None) -> None:
         self._api, self._params, self._progress = api, params, progress
@@ -215,13 +223,13 @@ class Reading:
             blocked = "; ".join(finding.sentence for finding in self.state.gate)
             return proof.verdict(**approved, error=f"no object was checked, because no drive may be replaced now: {blocked}")
         survivors = self._survivors(self.state.drives, seconds=params["scan_timeout"])
-        left, error = None, ""
+        self.left, error = None, ""
         try:
-            left = survivors.parts_left(max_objects=params["scan_max_objects"], progress=self._progress)
+            self.left = survivors.parts_left(max_objects=params["scan_max_objects"], progress=self._progress)
         except HaError as exc:
             error = str(exc)
         drives = [{"pod": item.pod, "path": item.path, "files": item.files, "error": item.error} for item in survivors.drives]
-        return proof.verdict(**approved, left=left, drives=drives, error=error)
+        return proof.verdict(**approved, left=self.left, drives=drives, error=error)
 
     def _survivors(self, drives: t.Sequence[Drive], *, seconds: float) -> Survivors:
         def execute(pod: str, command: t.Sequence[str], deadline: float) -> t.Iterator[str]:

@@ -31,7 +31,8 @@ class World:
         self.done.append("look at MinIO, pod on " + self.place())
         return {"deployments": [dict(WHOLE) for _item in deployments], "msg": "whole"}
 
-    def heal(self, _deployment: Json) -> Json:
+    def heal(self, _deployment: Json, *, spare_unreadable: bool) -> Json:
+        assert spare_unreadable
         self.done.append("heal")
         if self.unhealed:
             raise HaError(self.unhealed)

@@ -146,6 +146,19 @@ def test_nothing_is_healed_while_an_object_would_be_deleted_or_a_drive_is_away(m
     assert words in str(caught.value)
 
 
+def test_the_remains_of_an_aborted_upload_are_spared_and_keep_no_other_object_from_its_heal(monkeypatch: pytest.MonkeyPatch) -> None:
+    parts = {"1067": 1, "106": 3, "x/a b": 3, "x/c": 1, "y/a b": 3, "whole": 4, **{f"n{number:02}": 3 for number in range(30)}}
+    asked: list = []
+    stand_in(monkeypatch)
+    monkeypatch.setattr(Drives, "parts_left", lambda *_args, **_more: {("b", name, ""): Left(count, 2, 4, 7) for name, count in parts.items()})
+    monkeypatch.setattr(reading, "Survivors", Drives)
+    monkeypatch.setattr(reading.minio_heal, "heal", lambda _server, folders, **_kwargs: asked.extend(folders))
+    found = reading.heal(t.cast(t.Any, None), {**PARAMS, "check_mode": False, "spare_unreadable": True})
+    # A heal covers every name that begins as the given one, and the whole folder of a name with a space.
+    assert asked == [*(f"b/n{number:02}" for number in range(30)), "b/y"]
+    assert "b/1067" in found["spared"]
+
+
 GATE = {"ok": True, "decided": True, "starting": False}
 # Seconds until a stand-in gives up on one that does not begin.
 _PATIENCE = 5
