@@ -25,8 +25,9 @@
 
     - name: Wait until they are there
       ansible.builtin.command:
-        argv: ["{{ bed }}", kubectl, wait, --all-namespaces, --for=condition=Ready, --timeout=10s, pod, -l, "{{ item }}"]
-      loop: [k8s-app=kube-dns, app=local-path-provisioner]
+        argv: ["{{ bed }}", kubectl, wait, -n, "{{ item[0] }}", --for=condition=Ready, --timeout=10s, pod, -l, "{{ item[1] }}"]
+      # kubectl 1.15 ignores --all-namespaces here.
+      loop: [[kube-system, k8s-app=kube-dns], [local-path-storage, app=local-path-provisioner]]
       register: moved
       until: moved.rc == 0
       retries: 12

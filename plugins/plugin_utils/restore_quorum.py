@@ -63,7 +63,7 @@ class RestorationAct(Phase):
         copy = pathlib.Path(self.options["directory"], self.plan["id"] + ".tar.gz")
 
         def whole() -> bool:
-            return bool(secure_hash(str(copy), hashlib.sha256) == archive["sha256"])  # type: ignore[no-untyped-call]
+            return bool(secure_hash(str(copy), hashlib.sha256) == archive["sha256"])
 
         if whole():
             return

@@ -57,7 +57,7 @@ def others(survivors: t.Sequence[Survivor], wish: Wish) -> t.Tuple[Other, ...]:
     return tuple(sorted(found, key=lambda item: item.name))
 
 
-def recorded_others(journal: Json) -> t.Tuple[Other, ...]:
+def recorded_others(journal: t.Mapping[str, t.Any]) -> t.Tuple[Other, ...]:
     """The other masters that a journal names."""
     return tuple(Other(item["name"], item["member_id"], tuple(item["addresses"])) for item in journal["others"])
 
