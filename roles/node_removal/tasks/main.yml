@@ -9,7 +9,7 @@
   vars:
     __node_removal_permit: "{{ ha_plan | cloudpods.ha.permit('node_removal', ha_backup) }}"
 
-- name: Remove the {{ ('pods of ' if ha_plan.leaving | default('') else 'Node ') ~ ha_plan.lost.name }}
+- name: "{{ ('Remove the pods of ' if ha_plan.leaving | default('') else 'Remove the Node ') ~ ha_plan.lost.name }}"
   cloudpods.ha.phase:
     name: node_removal
     plan: "{{ ha_plan }}"

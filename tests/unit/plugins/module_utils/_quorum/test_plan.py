@@ -137,7 +137,10 @@ def test_a_run_goes_on_where_one_was_killed_and_does_nothing_after_the_end() -> 
     begun = {**first.journal, "done": ["stop", "copy"], "begun": "reset", "closed": ""}
     made = planned(survivor(journal=begun, data=None))
     assert (made.state, made.id) == ("resume", first.id)
-    assert [step.known_as[0] for step in made.steps] == ["reset", "start", "open", "vip", "close"]
+    # Until the reset is done, each run makes sure that the controller has the copy too.
+    assert [step.known_as[0] for step in made.steps] == ["copy", "reset", "start", "open", "vip", "close"]
+    later = planned(survivor(journal={**begun, "done": ["stop", "copy", "reset"]}))
+    assert [step.known_as[0] for step in later.steps] == ["start", "open", "vip", "close"]
     alone = survivor(journal={**begun, "closed": "finished"}, has_quorum=True)
     ended = planned(alone, inventory=("site one/" + "x" * 60,))
     assert (ended.state, ended.steps) == ("nothing_to_do", ())
