@@ -25,12 +25,12 @@
 
     - name: Wait until they are there
       ansible.builtin.command:
-        argv: ["{{ bed }}", kubectl, wait, -n, "{{ item[0] }}", --for=condition=Ready, --timeout=10s, pod, -l, "{{ item[1] }}"]
-      # kubectl 1.15 ignores --all-namespaces here.
-      loop: [[kube-system, k8s-app=kube-dns], [local-path-storage, app=local-path-provisioner]]
+        # `kubectl wait` of 1.15 ignores --all-namespaces.
+        argv: ["{{ bed }}", kubectl, get, pod, --all-namespaces, -l, "{{ item }}", -o, "jsonpath={.items[*].status.containerStatuses[*].ready}"]
+      loop: [k8s-app=kube-dns, app=local-path-provisioner]
       register: moved
-      until: moved.rc == 0
-      retries: 12
+      until: moved.stdout.split() | unique == ['true']
+      retries: 60
       delay: 2
       changed_when: false
 
