@@ -131,7 +131,7 @@ def killed(bench: rows.Bench, words: str) -> None:
 
 @pytest.mark.parametrize("bench", ["kubeadm"], indirect=True)
 def test_after_a_run_that_was_killed_in_the_join_the_next_one_ends_the_same(bench: rows.Bench) -> None:
-    killed(bench, "from cloudpods.ha.join")
+    killed(bench, "kubeadm join on " + SPARE)
 
 
 def before_the_recovery(bench: rows.Bench) -> tuple[Replacing, set[str]]:
